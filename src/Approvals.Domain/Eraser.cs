@@ -32,7 +32,9 @@ public static class Eraser
                 Workload = approval.Request.Workload is { } workload
                     ? workload with { Claims = RawJson.EmptyObject, AllClaims = null, OutsiderEvent = null }
                     : null,
+                Facts = null,
                 Highlights = null,
+                Form = null,
                 Administration = approval.Request.Administration is { } mark ? mark with { Call = null } : null,
                 Link = null,
                 NotifyUsers = [],

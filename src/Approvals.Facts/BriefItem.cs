@@ -16,11 +16,15 @@ public sealed record BriefItem(string Label, BriefValue Value, string? Pointer)
     /// <summary>An item for a short value that has no highlight.</summary>
     public static BriefItem Of(Fact fact)
     {
+        if (FormValue.Of(fact.Field, fact.Value) is { } formatted)
+            return new BriefItem(fact.Name, formatted, fact.Pointer);
         if (ValueText.Moment(fact.Value) is { } at)
             return new BriefItem(fact.Name, new BriefValue.Moment(at), fact.Pointer);
         var (text, label) = FactText.Of(fact.Value);
         if (fact is { Pointer: "/ci/commit", Value.ValueKind: JsonValueKind.String })
             text = ValueText.Commit(text);
-        return new BriefItem(fact.Name, new BriefValue.Plain(fact.Value.ValueKind == JsonValueKind.Number ? ValueText.Number(text, fact.Name) : text, label), fact.Pointer);
+        if (fact.Value.ValueKind == JsonValueKind.Number)
+            text = ValueFormats.Number(text, fact.Name);
+        return new BriefItem(fact.Name, new BriefValue.Plain(text, label), fact.Pointer);
     }
 }

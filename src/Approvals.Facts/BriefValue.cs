@@ -1,4 +1,8 @@
+using System.Text.Json;
+using Approvals.Common.Json;
+using Approvals.Common.Text;
 using Approvals.Domain.Context;
+using Approvals.Domain.Requests;
 using Approvals.Facts.Artifacts;
 
 namespace Approvals.Facts;
@@ -25,7 +29,12 @@ public abstract record BriefValue
     public sealed record Moment(DateTimeOffset At) : BriefValue;
 
     /// <summary>An address that is safe to open.</summary>
-    public sealed record Link(string Url) : BriefValue;
+    public sealed record Link(string Url) : BriefValue
+    {
+        /// <returns>Null unless the value is an http or https URL without a masked secret.</returns>
+        internal static Link? Of(JsonElement value) =>
+            value.AsString() is { } url && WebAddress.IsValid(url) && !Credentials.Markers().IsMatch(url) ? new Link(url) : null;
+    }
 
     /// <summary>A short object or list, or a short value that does not fit its kind.</summary>
     public sealed record Json(string Text) : BriefValue;

@@ -4,7 +4,6 @@ using Approvals.Common.Text;
 using Approvals.Domain.Conditions;
 using Approvals.Domain.Context;
 using Approvals.Domain.Highlights;
-using Approvals.Domain.Json;
 using Approvals.Domain.Requests;
 using Approvals.Facts.Artifacts;
 using Approvals.Facts.Diffs;
@@ -19,19 +18,30 @@ public static class HighlightReader
     private const int MaxInPair = 70;
 
     /// <summary>Reads the highlights of a request whose secrets are masked.</summary>
-    public static IReadOnlyList<BriefItem> Read(IReadOnlyList<Highlight> highlights, RawJson context, CancellationToken cancellationToken) =>
-        Read(highlights, context.Parse(), [], cancellationToken);
+    public static IReadOnlyList<BriefItem> Read(ApprovalRequest masked, CancellationToken cancellationToken) =>
+        Read(masked, masked.Context.Parse(), [], cancellationToken);
 
     /// <param name="found">The artifacts that have already been read.</param>
-    public static IReadOnlyList<BriefItem> Read(IReadOnlyList<Highlight> highlights, JsonElement context, IReadOnlyList<ArtifactFact> found, CancellationToken cancellationToken)
+    internal static IReadOnlyList<BriefItem> Read(
+        ApprovalRequest masked, JsonElement context, IReadOnlyList<ArtifactFact> found, CancellationToken cancellationToken)
     {
-        return [.. highlights.Select(highlight =>
-            new BriefItem(highlight.Label ?? NameOf(highlight.Path ?? highlight.After ?? ""), ValueOf(highlight), highlight.Path) { Pair = (highlight.Before, highlight.After) })];
+        var form = new FormLabels(masked.Form);
+        return [.. (masked.Highlights ?? []).Select(highlight =>
+            new BriefItem(LabelOf(highlight), ValueOf(highlight), highlight.Path) { Pair = (highlight.Before, highlight.After) })];
+
+        // Only the policy can give a form value another label.
+        string LabelOf(Highlight highlight)
+        {
+            if (masked.HasPolicyHighlights && highlight.Label is not null)
+                return highlight.Label;
+            var path = highlight.Path ?? highlight.After ?? "";
+            return form.NameOf(path, highlight.Label ?? NameOf(path));
+        }
 
         BriefValue ValueOf(Highlight highlight)
         {
             if (highlight.Path is not { } path)
-                return PairOf(Find(context, highlight.Before), Find(context, highlight.After), cancellationToken);
+                return PairOf(highlight, context, form, cancellationToken);
             if (Find(context, path) is not { } value)
                 return new BriefValue.Missing();
             if (highlight.Kind == HighlightKind.Command && value.AsString() is { } command)
@@ -39,13 +49,20 @@ public static class HighlightReader
             var isFoundCommand = found.Any(fact => fact.Pointer == path && fact.Artifact.Kind == ArtifactKind.Command);
             if (highlight.Kind == HighlightKind.Command && !isFoundCommand && ArgumentListReader.IsArgumentList(value))
                 return new BriefValue.Known(ArgumentListReader.Read(value));
-            if (highlight.Kind == HighlightKind.Link && value.AsString() is { } url && WebAddress.IsValid(url) && !Credentials.Markers().IsMatch(url))
-                return new BriefValue.Link(url);
+            var field = form.At(path);
+            if ((highlight.Kind == HighlightKind.Link || field?.Kind == HighlightKind.Link) && BriefValue.Link.Of(value) is { } link)
+                return link;
             var artifact = found.FirstOrDefault(fact => fact.Pointer == path)?.Artifact
                 ?? ValueReader.Read(new ValueOrigin(NameOf(path)), value, cancellationToken);
             if (highlight.Kind == HighlightKind.Message && artifact is null or { Kind: ArtifactKind.Text } && value.AsString() is { } body)
                 artifact = MessageReader.OfBody(body);
-            return artifact is not null ? new BriefValue.Known(artifact) : OfKind(highlight, value) ?? new BriefValue.Json(EmbeddedJson.LayOut(value));
+            if (artifact is not null)
+                return new BriefValue.Known(artifact);
+            // A number field has no unit, so a highlight can add one. A requester's unit must not appear under the form's label.
+            var mayAddUnit = masked.HasPolicyHighlights || field?.Label is null;
+            var addsUnit = mayAddUnit && field?.Kind == HighlightKind.Number && highlight.Kind != HighlightKind.Text;
+            var formatted = addsUnit ? null : FormValue.Of(field, value);
+            return formatted ?? OfKind(highlight, value) ?? new BriefValue.Json(EmbeddedJson.LayOut(value));
         }
     }
 
@@ -63,24 +80,28 @@ public static class HighlightReader
         return null;
     }
 
-    private static BriefValue PairOf(JsonElement? before, JsonElement? after, CancellationToken cancellationToken)
+    private static BriefValue PairOf(Highlight pair, JsonElement context, FormLabels form, CancellationToken cancellationToken)
     {
+        var before = Find(context, pair.Before);
+        var after = Find(context, pair.After);
         if (before is null && after is null)
             return new BriefValue.Missing();
         var (left, right) = (before ?? default, after ?? default);
-        return ShortPairOf(before, after)
+        return ShortPairOf(before, form.At(pair.Before), after, form.At(pair.After))
             ?? new BriefValue.Known(WorkBudget.Run(left.Size() + right.Size(), budget => Compare(left, right, budget), () => SideBySide(left, right), cancellationToken));
     }
 
     /// <returns>Null if the values cannot be displayed as old → new.</returns>
-    private static BriefValue? ShortPairOf(JsonElement? before, JsonElement? after)
+    private static BriefValue? ShortPairOf(JsonElement? before, FieldFormat? fieldBefore, JsonElement? after, FieldFormat? fieldAfter)
     {
         if (before is { } first && !ValueReader.IsShort(first) || after is { } second && !ValueReader.IsShort(second))
             return null;
-        var (old, present) = (before is { } was ? FactText.Of(was) : null, after is { } now ? FactText.Of(now) : null);
+        var old = before is { } was ? FieldFormat.TextOf(fieldBefore, was) : null;
+        var present = after is { } now ? FieldFormat.TextOf(fieldAfter, now) : null;
         if (old?.Text.Length > MaxInPair || present?.Text.Length > MaxInPair)
             return null;
-        if (before is not null && after is not null && JsonElement.DeepEquals(before.Value, after.Value))
+        var isSameCurrency = fieldBefore?.Currency is null || fieldAfter?.Currency is null || fieldBefore.Currency == fieldAfter.Currency;
+        if (isSameCurrency && before is not null && after is not null && JsonElement.DeepEquals(before.Value, after.Value))
             return new BriefValue.Unchanged(present!);
         // Different numbers in a list or object can be rounded to the same text.
         return old?.Text == present?.Text ? null : new BriefValue.Replaced(old, present);
@@ -106,10 +127,13 @@ public static class HighlightReader
     /// <returns>Null if the value does not fit the kind.</returns>
     private static BriefValue? OfKind(Highlight highlight, JsonElement value) => highlight.Kind switch
     {
-        HighlightKind.Money => ValueText.Money(value, highlight.Currency) is { } amount ? new BriefValue.Plain(amount) { IsAmount = highlight.Currency is not null } : null,
-        HighlightKind.Number => Plain(ValueText.Number(value)),
+        HighlightKind.Money => ValueFormats.Money(value, highlight.Currency) is { } amount
+            ? new BriefValue.Plain(amount) { IsAmount = highlight.Currency is not null }
+            : null,
+        HighlightKind.Number => Plain(ValueFormats.Number(value)),
         HighlightKind.Duration => Plain(ValueText.Duration(value)),
-        HighlightKind.Date => (BriefValue?)Plain(ValueText.Day(value)) ?? (ValueText.Moment(value) is { } at ? new BriefValue.Moment(at) : null),
+        HighlightKind.Date => (BriefValue?)Plain(ValueFormats.Day(value))
+            ?? (ValueText.Moment(value) is { } at ? new BriefValue.Moment(at) : null),
         HighlightKind.Text when !value.IsContainer() => FactText.Of(value) is var (text, label) ? new BriefValue.Plain(text, label) : null,
         _ => null,
     };

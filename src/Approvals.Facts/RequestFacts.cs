@@ -1,3 +1,5 @@
+using System.Text.Json;
+using Approvals.Domain.Conditions;
 using Approvals.Domain.Context;
 using Approvals.Domain.Requests;
 using Approvals.Facts.Artifacts;
@@ -13,17 +15,21 @@ namespace Approvals.Facts;
 /// </summary>
 public sealed class RequestFacts
 {
+    /// <summary>Messages cut a longer value, but can show it in full as an artifact.</summary>
+    private const int LongestLink = 480;
+
     private RequestFacts(ApprovalRequest masked, CancellationToken cancellationToken)
     {
         var context = masked.Context.Parse();
-        var found = RunCoverage.AddTo(ArtifactFinder.In(context, cancellationToken), context, masked.Requester.Name, cancellationToken);
-        Highlights = HighlightReader.Read(masked.Highlights ?? [], context, found, cancellationToken);
+        var labeled = WithForm(ArtifactFinder.In(context, cancellationToken), new FormLabels(masked.Form), context);
+        var found = RunCoverage.AddTo(labeled, context, masked.Requester.Name, cancellationToken);
+        Highlights = HighlightReader.Read(masked, context, found, cancellationToken);
         Artifacts = [.. found.Where(fact => !Highlights.Any(highlight => Displays(highlight, fact)))
             .OrderBy(fact => fact.Artifact.Warnings.Count == 0).ThenBy(fact => fact.Artifact.Kind >= ArtifactKind.Text)];
         var displayed = new PointerSet(Highlights.SelectMany(highlight => highlight.Pointers).Concat(found.SelectMany(fact => fact.Includes.Append(fact.Pointer))));
         var nodes = masked.Conditions().SelectMany(condition => condition.Nodes());
         var read = new PointerSet(nodes.Select(node => node.Path).OfType<string>());
-        var values = ContextFacts.Of(masked.Context).All.Where(fact => !displayed.Covers(fact.Pointer));
+        var values = ContextFacts.Of(masked.Context).WithForm(masked.Form).All.Where(fact => !displayed.Covers(fact.Pointer));
         Values = [.. values.OrderBy(fact => !read.Covers(fact.Pointer))];
         Verified = VerifiedFacts.Of(masked.Workload);
         var mismatches = Verified is null ? [] : ClaimMismatches.WarningsOf(masked, context, Verified, found, cancellationToken);
@@ -57,6 +63,18 @@ public sealed class RequestFacts
     /// <summary>Reads the context of a request that a <see cref="SecretMasker"/> has returned.</summary>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
     public static RequestFacts OfMasked(ApprovalRequest masked, CancellationToken cancellationToken) => new(masked, cancellationToken);
+
+    /// <summary>Labels the artifacts of form fields. A long URL in a link field remains a link instead of becoming an artifact.</summary>
+    private static List<ArtifactFact> WithForm(IEnumerable<ArtifactFact> found, FormLabels form, JsonElement context)
+    {
+        return [.. found.Where(fact => !IsLink(fact)).Select(fact => fact with { Name = form.NameOf(fact.Pointer, fact.Name) })];
+
+        bool IsLink(ArtifactFact fact) => fact.Artifact is { Kind: ArtifactKind.Text, Warnings.Count: 0 }
+            && form.At(fact.Pointer) is { } field
+            && JsonPointer.Find(context, fact.Pointer) is { } value
+            && value.GetRawText().Length <= LongestLink
+            && FormValue.Of(field, value) is BriefValue.Link;
+    }
 
     /// <summary>A pair displays only what changes. If its new value will be executed or applied, that value is also shown in full.</summary>
     private static bool Displays(BriefItem highlight, ArtifactFact fact) => highlight.Value is BriefValue.Known && (highlight.Pointer == fact.Pointer

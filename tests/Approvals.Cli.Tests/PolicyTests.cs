@@ -46,6 +46,52 @@ public sealed class PolicyTests : IDisposable
     }
 
     [Theory]
+    [InlineData("approvers:\n  # - user:ann\n", "line 1: approvers has no value")]
+    [InlineData("stages:\n- rules:\n  - from:\n    # - user:ann\n    min: 1\n", "line 3: from has no value")]
+    [InlineData("{approvers}", "line 1: approvers has no value")]
+    [InlineData("stages: [{timeoutMs: soon}]", "stages[0].timeoutMs: 'soon' is not a valid duration")]
+    [InlineData("timeoutMs: 1 30m", "timeoutMs: '1 30m' is not a valid duration")]
+    [InlineData("remindBeforeMs: ['30']", "remindBeforeMs[0]: '30' is not a valid duration")]
+    public async Task Mistake_in_a_file_is_reported_before_anything_is_sent(string yaml, string message)
+    {
+        var service = new FakeService();
+
+        var run = await Run.Async(service, "policy", "apply", FileOf("production.yaml", yaml));
+
+        run.Exit.ShouldNotBe(0);
+        run.Error.ShouldContain("production.yaml: " + message);
+        service.Calls.ShouldBeEmpty();
+    }
+
+    [Theory]
+    [InlineData("description:\napprovers: null\ntimeoutMs: never", "{'description':null,'approvers':null,'timeoutMs':null}")]
+    [InlineData("timeoutMs: 1h 30m\nremindBeforeMs: [1m, 500]", "{'timeoutMs':5400000,'remindBeforeMs':[60000,500]}")]
+    [InlineData("escalation: [{afterMs: 1s}]\nallowance: {forMs: 2s}", "{'escalation':[{'afterMs':1000}],'allowance':{'forMs':2000}}")]
+    [InlineData("stages: [{timeoutMs: 1s, when: {value: {forMs: 1s}}}]", "{'stages':[{'timeoutMs':1000,'when':{'value':{'forMs':'1s'}}}]}")]
+    public async Task Durations_are_sent_as_milliseconds(string yaml, string json)
+    {
+        var service = new FakeService().On(List, """{"items":[]}""").On(Put, Stored());
+
+        (await Run.Async(service, "policy", "apply", FileOf("production.yaml", yaml))).Exit.ShouldBe(0);
+
+        service.Calls.Select(call => call.Body).Last().ShouldBe(json.Replace('\'', '"'));
+    }
+
+    [Theory]
+    [InlineData("apply", Put)]
+    [InlineData("replay", "POST /api/policies/production/replay")]
+    public async Task Server_error_names_the_file_and_the_field_but_no_option(string command, string route)
+    {
+        const string Refusal = """{"status":400,"code":"invalid-request","errors":{"timeoutMs":["Too short."]}}""";
+        var service = new FakeService().On(List, Items(Stored())).On(route, Refusal, HttpStatusCode.BadRequest, "application/problem+json");
+
+        var run = await Run.Async(service, "policy", command, FileOf("production.json", Written));
+
+        run.Exit.ShouldBe(1);
+        run.Error.ShouldEndWith("production.json: invalid-request: timeoutMs: Too short.\n");
+    }
+
+    [Theory]
     [InlineData(2, 0, "production: unchanged")]
     [InlineData(1, 1, "production: would be changed")]
     public async Task Check_changes_nothing_and_fails_where_something_would_change(int stored, int exit, string output)
@@ -143,7 +189,7 @@ public sealed class PolicyTests : IDisposable
     [InlineData("'007'", "\"007\"")]
     [InlineData("True", "true")]
     [InlineData("no", "\"no\"")]
-    [InlineData("", "null")]
+    [InlineData("NULL", "null")]
     [InlineData("~", "null")]
     [InlineData("'null'", "\"null\"")]
     [InlineData("[&limit 5, *limit]", "[5,5]")]

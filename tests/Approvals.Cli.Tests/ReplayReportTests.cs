@@ -30,6 +30,17 @@ public sealed class ReplayReportTests : IDisposable
     public async Task Draft_is_called_unchanged_only_if_the_server_says_so(string member, string expected) =>
         (await ReplayAsync($$"""{"examined":3,"items":[]{{member}}}""")).ShouldContain(expected);
 
+    [Theory]
+    [InlineData("requesters")]
+    [InlineData("everyone")]
+    public async Task Change_of_requesters_gets_no_total(string field)
+    {
+        var text = await ReplayAsync($$"""{"examined":14,"items":[],"changedFields":["{{field}}"],"notSimulated":["{{field}}"]}""");
+
+        text.ShouldContain("the draft changes who can request");
+        text.ShouldNotContain("14");
+    }
+
     [Fact]
     public async Task Approvals_on_timeout_come_before_harmless_changes()
     {

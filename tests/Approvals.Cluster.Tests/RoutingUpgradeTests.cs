@@ -5,7 +5,7 @@ using Approvals.Testing;
 
 namespace Approvals.Cluster.Tests;
 
-/// <summary>Checks that the servers and clients of version 0.1.0 never ignore a condition or a revocation.</summary>
+/// <summary>Checks that the servers and clients of older versions never ignore a condition or a revocation.</summary>
 [Collection("Under load")]
 [Trait("Tier", "Soak")]
 public sealed class RoutingUpgradeTests
@@ -53,6 +53,23 @@ public sealed class RoutingUpgradeTests
         older.Assembly = released;
         await Should.ThrowAsync<InvalidOperationException>(older.StartAsync);
         older.Output.ShouldContain("newer", Case.Insensitive);
+    }
+
+    [Fact]
+    public async Task Facts_and_everyone_are_refused_beside_version_0_4_0()
+    {
+        const string Leads = """ "autoApprove":{"fact":"/initiator/groups","op":"contains","value":"group:leads"} """;
+        const string Everyone = """ "everyone":true """;
+        await using var cluster = await TestCluster.StartReleasedAsync(2, ReleasedServer.Of("0.4.0"));
+        var newer = cluster.Nodes[0].Host;
+        await UpgradeAsync(cluster, newer);
+
+        (await WriteAsync(newer, Leads)).ShouldBe((503, 503));
+        (await WriteAsync(newer, Everyone)).Policy.ShouldBe(503);
+
+        await UpgradeAsync(cluster, cluster.Nodes[1].Host);
+        await Eventually.Async(async () => (await WriteAsync(newer, Everyone)).Policy == 201);
+        (await WriteAsync(newer, Leads)).ShouldBe((201, 200));
     }
 
     [Fact]

@@ -47,6 +47,28 @@ public sealed class PolicyEditorTests(SqliteTestSite site) : IClassFixture<Sqlit
     }
 
     [Fact]
+    public async Task Editor_shows_only_the_fields_that_the_selected_options_need()
+    {
+        await using var owen = await Person.SignInAsync(site, "owen@example.com", roles: "operator", path: "/new-policy?from=deploy");
+        var page = owen.Page;
+        await Expect(page.Locator("#fallback-0-entry")).ToBeHiddenAsync();
+        await Expect(page.Locator("#group-prefix-0")).ToBeHiddenAsync();
+
+        await owen.GoAsync(owen.Button("Add alternative to stage 1"));
+        await owen.GoAsync(owen.Button("Add condition to stage 1"));
+        await page.Locator("#when-source-0").SelectOptionAsync("/time/weekday");
+        await Expect(page.Locator("#when-field-0")).ToBeHiddenAsync();
+        await Expect(page.GetByText("Enter hours as 0 to 23")).ToBeVisibleAsync();
+        await page.Locator("#source-0").SelectOptionAsync("group");
+
+        await Expect(page.Locator("#group-prefix-0")).ToBeVisibleAsync();
+        await Expect(page.Locator("#fallback-0-entry")).ToBeVisibleAsync();
+        await Expect(page.Locator("#approvers-0-entry")).ToBeHiddenAsync();
+        await Expect(page.Locator("#approvers-0-1-0-entry")).ToBeVisibleAsync();
+        (await owen.ViolationsAsync("alternatives, a lookup and a fact in the editor")).ShouldBeEmpty();
+    }
+
+    [Fact]
     public async Task Operator_escalates_keeps_an_example_and_is_warned_before_losing_the_draft()
     {
         await site.PutPolicyAsync("payouts", new { approvers = new[] { "user:ann@example.com" } });

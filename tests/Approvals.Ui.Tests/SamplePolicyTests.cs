@@ -26,7 +26,7 @@ public sealed class SamplePolicyTests(SqliteTestSite site)
         ("database-access", "eve", """{"project":"billing"}""",
             [new("bea", "owners-billing", "because the request says that project is “billing”"),
                 new("dora", "dba", "restarted the deadline")]),
-        ("expenses", "emma", "{}",
+        ("expenses", "emma", """{"amount":1249.5}""",
             [new("max", "", "who is the requester's manager"), new("fin", "finance", "Yours is the final approval")]),
         ("purchases", "lead", "{}", [new("ceo", "", "in place of lead@company.com"), new("cfo", "", "Yours is the final approval")]),
         ("purchases", "cfo", "{}", [new("lead", "", "in place of cfo@company.com"), new("ceo", "", "Yours is the final approval")]),

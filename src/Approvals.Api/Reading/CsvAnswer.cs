@@ -1,4 +1,5 @@
 using Approvals.Application.Exports;
+using Approvals.Application.NamedPolicies;
 using Approvals.Application.Reading;
 using Approvals.Domain.Principals;
 using Approvals.Http.Answers;
@@ -16,14 +17,15 @@ public sealed class CsvAnswer(IApprovalReader reader, Caller caller, HistoryFilt
     {
         // The first page is read before anything is sent, so that the client gets a problem document when the database is unavailable.
         var page = await ReadAsync(filter.After, httpContext.RequestAborted);
+        var form = await FormColumnsAsync(httpContext, page);
         httpContext.Response.ContentType = Csv.ContentType;
         httpContext.Response.Headers.ContentDisposition = "attachment; filename=\"approvals.csv\"";
-        await httpContext.Response.WriteAsync(Csv.ByteOrderMark + Csv.Header, httpContext.RequestAborted);
-        await httpContext.Response.WriteAsync(Csv.Rows(page, httpContext.DatabaseClock()), httpContext.RequestAborted);
+        await httpContext.Response.WriteAsync(Csv.ByteOrderMark + form.Header(), httpContext.RequestAborted);
+        await httpContext.Response.WriteAsync(Csv.Rows(page, httpContext.DatabaseClock(), form), httpContext.RequestAborted);
         while (page.Next is { } next)
         {
             page = await ReadAsync(next, httpContext.RequestAborted);
-            await httpContext.Response.WriteAsync(Csv.Rows(page, httpContext.DatabaseClock()), httpContext.RequestAborted);
+            await httpContext.Response.WriteAsync(Csv.Rows(page, httpContext.DatabaseClock(), form), httpContext.RequestAborted);
         }
     }
 
@@ -45,6 +47,17 @@ public sealed class CsvAnswer(IApprovalReader reader, Caller caller, HistoryFilt
             return accepted.Where(range => wanted.IsSubsetOf(new MediaTypeHeaderValue(range.MediaType))).OrderBy(range => range.MatchesAllTypes ? 2 : range.MatchesAllSubTypes ? 1 : 0)
                 .Select(range => range.Quality ?? 1).FirstOrDefault();
         }
+    }
+
+    /// <summary>The columns reveal the policy's form, so the caller must be able to read the policy or one of its requests.</summary>
+    private async Task<FormColumns> FormColumnsAsync(HttpContext context, ApprovalList firstPage)
+    {
+        if (filter.Policy is not { } name)
+            return FormColumns.None;
+        var policies = context.RequestServices.GetRequiredService<NamedPolicyService>();
+        if (firstPage.Items.Count == 0)
+            return new FormColumns(await policies.HistoryAsync(name, caller, context.RequestAborted));
+        return new FormColumns(await policies.VersionsAsync(name, context.RequestAborted));
     }
 
     private Task<ApprovalList> ReadAsync(PageKey? after, CancellationToken cancellationToken) =>

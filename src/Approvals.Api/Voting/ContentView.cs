@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Approvals.Facts.Artifacts;
 using Approvals.Facts.Offers;
 
@@ -12,10 +13,17 @@ public sealed record ContentView(IReadOnlyList<string> Warnings, IReadOnlyList<s
     /// <summary>What the deadline would do if nothing changed. Null unless the request is pending and approves on timeout.</summary>
     public string? AtDeadline { get; init; }
 
+    /// <summary>True if the values have the labels and formats of a request form. Otherwise omitted.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? HasForm { get; init; }
+
     public static ContentView Of(RequestContent content) => new(
         [.. content.Warnings],
         [.. ValuesOf(content).Select(value => $"{value.Name}: {value.Text}")],
-        [.. content.Artifacts.Select(fact => TextOf(fact.Name, fact.Artifact))]);
+        [.. content.Artifacts.Select(fact => TextOf(fact.Name, fact.Artifact))])
+    {
+        HasForm = content.HasForm ? true : null,
+    };
 
     private static IEnumerable<NamedValue> ValuesOf(RequestContent content) =>
         [.. content.Notes, .. content.KeyValues.Where(value => value.IsHighlight), .. content.OtherValues];

@@ -9,7 +9,9 @@ namespace Approvals.Application.Callers;
 /// Turns a credential into a caller for the API, pages and embedded cards, and a name into permissions for Slack and email links. All methods throw
 /// <see cref="Journal.JournalException"/> if they need the database and it is unavailable.
 /// </summary>
-public sealed class CallerResolver(PersonDirectory people, SessionDirectory sessions, ApiKeyLookup keys, CredentialRecorder recorder, PermissionRules rules) : IStandingRights
+public sealed class CallerResolver(
+    PersonDirectory people, SessionDirectory sessions, ApiKeyLookup keys, CredentialRecorder recorder, PermissionRules rules)
+    : IStandingRights, ICurrentGroups
 {
     /// <summary>Resolves the credential of a request. Names, groups and roles that it shows for the first time are committed before this returns.</summary>
     public async ValueTask<Resolution> ResolveAsync(Credential credential, CancellationToken cancellationToken)
@@ -56,6 +58,9 @@ public sealed class CallerResolver(PersonDirectory people, SessionDirectory sess
     /// <summary>The permissions of a user who shows only a name, as in Slack or an email link. They are read from the database.</summary>
     public async Task<TrustedRights> FindRightsAsync(Principal name, CancellationToken cancellationToken) =>
         rules.TrustedRightsOf(name, await ReadAsync(new PersonQuery(name), cancellationToken));
+
+    public async Task<IReadOnlyCollection<Principal>?> FindGroupsAsync(Principal user, CancellationToken cancellationToken) =>
+        rules.CurrentGroupsOf(user, await ReadAsync(new PersonQuery(user), cancellationToken));
 
     public async Task<KnownRights?> FindNewestAsync(Principal person, CancellationToken cancellationToken) =>
         rules.StandingRightsOf(person, await ReadAsync(new PersonQuery(person), cancellationToken));

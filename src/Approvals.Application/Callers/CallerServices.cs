@@ -27,6 +27,7 @@ public static class CallerServices
             .AddSingleton<PermissionRules>()
             .AddSingleton<CallerResolver>()
             .AddSingleton<IStandingRights>(provider => provider.GetRequiredService<CallerResolver>())
+            .AddSingleton<ICurrentGroups>(provider => provider.GetRequiredService<CallerResolver>())
             // A factory, because a host that only authenticates callers needs no membership store.
             .AddSingleton<IMembershipReader>(provider => ActivatorUtilities.CreateInstance<MembershipReader>(provider))
             .AddSingleton<SignOuts>()

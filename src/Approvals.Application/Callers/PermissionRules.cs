@@ -71,6 +71,20 @@ public sealed class PermissionRules(
             IsSignedOut = AccountOf(access) is { } account ? IsSignedOut(account, access) : access.Permissions is { IsSignedOut: true },
         };
 
+    /// <inheritdoc cref="ICurrentGroups.FindGroupsAsync" path="/returns"/>
+    public IReadOnlyCollection<Principal>? CurrentGroupsOf(Principal name, PersonAccess access)
+    {
+        var rights = TrustedRightsOf(name, access);
+        if (rights.IsSignedOut || access.Person is { IsActive: false })
+            return null;
+        if (rights.AreComplete)
+            return rights.Groups;
+        // Using an old credential, or one without groups, does not confirm the groups again.
+        var isCurrent = access.Permissions is { } newest && IsRecent(newest)
+            && time.GetUtcNow() - newest.Rights.AsOf < options.MembershipTrust;
+        return isCurrent ? rights.Groups : null;
+    }
+
     /// <summary>Like <see cref="TrustedRightsOf"/>, but keeps the permissions that a new sign-in would confirm.</summary>
     /// <returns>Null for an unknown or deactivated user.</returns>
     public Member? MemberOf(StoredMember stored)

@@ -59,4 +59,7 @@ public enum NewFeature
 
     /// <summary>Stages that pass by silence, after which older versions would report an approval by votes.</summary>
     SilentStages,
+
+    /// <summary>Facts, policies for everyone, and money, date and link fields, which older versions would ignore or misread.</summary>
+    Facts,
 }

@@ -24,6 +24,8 @@ public static class RequiredSchema
         if (request is { UsesClaims: true, Workload: { OutsiderEvent: not null } or { AllClaims: not null } })
             yield return new(NewFeature.GuardedClaims, PreventsRollback: false);
 
+        if (request.UsesFacts)
+            yield return new(NewFeature.Facts);
         if (request.Policy is not null && policies.Find(request.Policy.Name)!.UsesAlternatives)
             yield return new(NewFeature.Alternatives);
         if (request.Conditions().Any(condition => condition.UsesCommandLists()))
@@ -43,6 +45,8 @@ public static class RequiredSchema
     /// <summary>For saving a policy.</summary>
     public static IEnumerable<SchemaRequirement> Of(PolicyDocument policy)
     {
+        if (NeedsFacts(policy))
+            yield return new(NewFeature.Facts);
         if (policy.UsesAlternatives() || policy.Examples?.Any(example => example?.Expect?.Approvers is not null) == true)
             yield return new(NewFeature.Alternatives);
         if (policy.Examples is not null || policy.Conditions().Any(node => node.UsesCommandLists() || node.UsesPosixPatterns()))
@@ -95,4 +99,11 @@ public static class RequiredSchema
         if (hasAdminApprovals)
             yield return (new(NewFeature.Administration), "Approvals:Admin");
     }
+
+    private static bool NeedsFacts(PolicyDocument policy) =>
+        policy.UsesFacts()
+        || policy.TimeZone is not null
+        || policy.Everyone == true
+        || policy.Examples?.Any(example => example?.UsesFacts() == true) == true
+        || policy.Form?.Any(field => field?.UsesFormats() == true) == true;
 }

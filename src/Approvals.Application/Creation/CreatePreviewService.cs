@@ -1,6 +1,7 @@
 using Approvals.Application.Allowances;
 using Approvals.Application.NamedPolicies;
 using Approvals.Domain;
+using Approvals.Domain.Conditions;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -20,7 +21,7 @@ public sealed class CreatePreviewService(ICurrentPolicies policies, AdmissionSer
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
     public async Task<(CreatePreview? Preview, Refusal? Refusal)> PreviewAsync(Caller caller, CreateApprovalRequest draft, CancellationToken cancellationToken)
     {
-        var (result, refusal) = await DecideAsync(caller, draft, await policies.CurrentAsync(), usesAllowances: true, cancellationToken);
+        var (result, refusal) = await DecideAsync(caller, draft, await policies.CurrentAsync(), assumed: null, cancellationToken);
         return (result is null ? null : CreatePreview.Of(result.After!), refusal);
     }
 
@@ -39,33 +40,36 @@ public sealed class CreatePreviewService(ICurrentPolicies policies, AdmissionSer
         var requester = namesStarters ? Principal.Service(PolicyTrial.Requester.Name) : PolicyTrial.Requester;
         var job = new Caller(requester, [], Roles.Requester) { Workload = sample };
         var open = new PolicySet((await policies.CurrentAsync()).InForce.Select(PolicyTrial.ForAnyRequester));
-        var (result, refusal) = await DecideAsync(job, draft, open, usesAllowances: false, cancellationToken);
+        var (result, refusal) = await DecideAsync(job, draft, open, CreationFacts.Unknown, cancellationToken);
         return (result is null ? null : CreatePreview.Of(result.After!), refusal);
     }
 
     /// <summary>Previews a request under an unsaved policy. No allowance applies, because saving a policy ends its allowances.</summary>
     /// <param name="workload">A sample, or the workload of a past request; null for a request without one.</param>
+    /// <param name="facts">The assumed facts. Without a time, the current time applies.</param>
     /// <returns>Either the approval and its events, or the refusal that the create would return.</returns>
     public Task<(DecisionResult? Result, Refusal? Refusal)> PreviewUnderAsync(
-        NamedPolicy policy, Principal requester, Workload? workload, CreateApprovalRequest draft, CancellationToken cancellationToken)
+        NamedPolicy policy, Principal requester, Workload? workload, CreateApprovalRequest draft, CreationFacts facts,
+        CancellationToken cancellationToken)
     {
         var caller = new Caller(requester, [], Roles.Requester) { Workload = workload };
         var open = new PolicySet([PolicyTrial.ForAnyRequester(policy)]);
-        return DecideAsync(caller, draft with { Policy = policy.Name }, open, usesAllowances: false, cancellationToken);
+        return DecideAsync(caller, draft with { Policy = policy.Name }, open, facts, cancellationToken);
     }
 
+    /// <param name="assumed">The facts of a trial; null for a real caller, who also gets allowances.</param>
     private async Task<(DecisionResult? Result, Refusal? Refusal)> DecideAsync(
-        Caller caller, CreateApprovalRequest draft, PolicySet known, bool usesAllowances, CancellationToken cancellationToken)
+        Caller caller, CreateApprovalRequest draft, PolicySet known, CreationFacts? assumed, CancellationToken cancellationToken)
     {
         var starters = await admissions.FindStartersAsync(caller, draft, cancellationToken);
-        var admission = await admissions.EvaluateAsync(draft, starters, known, cancellationToken);
+        var admission = await admissions.EvaluateAsync(draft, starters with { Facts = assumed }, known, cancellationToken);
         if (admission.Request is not { } request)
             return (null, admission.Refusal ?? Refusal.Invalid(admission.Errors));
         var create = new ApprovalCommand.Create(caller, minimum.Restrict(request), minimum);
         var result = Decider.Decide(Guid.Empty, null, create, time.GetUtcNow());
         if (result.Refusal is { } refusal)
             return (null, refusal);
-        if (usesAllowances && result.After is Approval.Pending && await allowances.CoversAsync(request, caller, cancellationToken))
+        if (assumed is null && result.After is Approval.Pending && await allowances.CoversAsync(request, caller, cancellationToken))
             result = Decider.Decide(Guid.Empty, null, create with { Allowance = new(Guid.Empty, []) }, time.GetUtcNow());
         return (result, null);
     }

@@ -68,7 +68,7 @@ public sealed class IdempotentRetries(IJournal journal, IApprovalReader reader, 
     /// <returns>The key to continue with if the caller's key has found the request of another workload; otherwise null.</returns>
     internal static IdempotencyKey? OwnKeyOf(CreateApprovalCommand command, CommandResult result) =>
         result is { Changed: false, Approval: { } earlier } && command is { Caller.Workload: { } workload, Key: { } key }
-            ? WorkloadReplay.OwnKeyOf(workload, key, earlier.Request)
+            ? WorkloadReplay.OwnKeyOf(workload, command.Caller.RunActor, key, earlier.Request)
             : null;
 
     /// <summary>The caller's request that has the key, so that the caller can see what differs.</summary>

@@ -110,7 +110,8 @@ internal sealed class WeakeningFinder(IEnumerable<IReadOnlyList<NamedPolicy>> hi
     /// <summary>The requesters are left out, because they change who may ask, and not what an approval needs.</summary>
     private List<string> FieldsOf(Period before, Period after) => weakened.TryGetValue((before, after), out var known)
         ? known
-        : weakened[(before, after)] = [.. PolicyWeakening.FieldsOf(before.Policy.Document, after.Policy.Document).Except(["requesters"])];
+        : weakened[(before, after)] =
+            [.. PolicyWeakening.FieldsOf(before.Policy.Document, after.Policy.Document).Except(PolicyComparison.RequesterFields)];
 
     /// <summary>The time during which one version of a policy applied.</summary>
     /// <param name="next">The change that ended it; null if it still applies.</param>

@@ -29,8 +29,11 @@ public static partial class Csv
     /// <summary>Comes first in the file, because spreadsheets otherwise read UTF-8 in the legacy encoding of their locale.</summary>
     public const string ByteOrderMark = "\ufeff";
 
-    public static string Rows(ApprovalList page, DatabaseClock clock) =>
-        string.Concat(page.Items.Select(approval => Row(approval, clock.StatusOf(approval))).Concat(page.Unreadable.Select(Row)));
+    public static string Rows(ApprovalList page, DatabaseClock clock) => Rows(page, clock, FormColumns.None);
+
+    public static string Rows(ApprovalList page, DatabaseClock clock, FormColumns form) => string.Concat(
+        page.Items.Select(approval => form.AddTo(Row(approval, clock.StatusOf(approval)), approval.Request))
+            .Concat(page.Unreadable.Select(approval => form.AddTo(Row(approval), request: null))));
 
     private static string Row(Approval approval, EffectiveStatus status)
     {

@@ -1,6 +1,7 @@
 using Approvals.Application.Cluster;
 using Approvals.Application.People;
 using Approvals.Application.Setup;
+using Approvals.Application.Timers;
 using Approvals.Domain.Creation;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
@@ -12,9 +13,10 @@ namespace Approvals.Application.NamedPolicies;
 public sealed class AdmissionService(
     IOlderVersions older, PersonDirectory people, IKnownPeopleStore credentials, RequestDefaults defaults, AdmissionOptions options,
     NewInstallationDefaults? installation = null, MinimumPolicy? minimum = null, ApproverDirectory? approvers = null,
-    NamesakeFinder? namesakes = null)
+    NamesakeFinder? namesakes = null, DatabaseClock? clock = null, ICurrentGroups? memberships = null)
 {
     private readonly StarterLookup lookup = new(people, credentials, namesakes);
+    private readonly FactLookup facts = new(clock, memberships);
 
     /// <summary>Looks up the users who started the run, so that they are excluded from deciding under all of their names.</summary>
     public ValueTask<Starters> FindStartersAsync(Caller caller, CreateApprovalRequest draft, CancellationToken cancellationToken) =>
@@ -44,7 +46,17 @@ public sealed class AdmissionService(
             starters = starters with { Approvers = known };
         }
 
+        if (TermsWithFacts(draft, caller, policies) is { } terms)
+            starters = starters with { Facts = await facts.FindAsync(terms, starters, cancellationToken).ConfigureAwait(false) };
         return Admission.Of(draft, starters with { Requester = caller }, policies, effective, options.IsPolicyRequired);
+    }
+
+    /// <returns>Null if the conditions that decide the request use no facts.</returns>
+    private static RequestTerms? TermsWithFacts(CreateApprovalRequest draft, Caller caller, PolicySet policies)
+    {
+        if (policies.UsesFacts && Admission.PolicyFor(draft, caller, policies) is { UsesFacts: true } policy)
+            return policy.Document;
+        return draft.UsesFacts() ? draft : null;
     }
 
     /// <summary>

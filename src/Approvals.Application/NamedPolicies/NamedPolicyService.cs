@@ -48,6 +48,10 @@ public sealed class NamedPolicyService(INamedPolicyStore store, AccessCache cach
             ? await store.HistoryAsync(name, cancellationToken).ConfigureAwait(false)
             : [];
 
+    /// <summary>The policy after each of its changes, oldest first, without a permission check.</summary>
+    public async Task<IReadOnlyList<NamedPolicy>> VersionsAsync(string name, CancellationToken cancellationToken) =>
+        [.. (await store.HistoryAsync(name, cancellationToken).ConfigureAwait(false)).Select(change => change.ToPolicy())];
+
     /// <summary>One version of a policy; null if there is none.</summary>
     public async Task<NamedPolicy?> FindVersionAsync(string name, int version, CancellationToken cancellationToken) =>
         (await store.HistoryAsync(name, cancellationToken).ConfigureAwait(false)).FirstOrDefault(change => change.PolicyVersion == version && change.Row.Type == PolicyChange.Put)?.ToPolicy();

@@ -5,6 +5,7 @@ using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.NamedPolicies.Checks;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
 
 namespace Approvals.Application.NamedPolicies;
 
@@ -20,7 +21,8 @@ public sealed class PolicyWarningService(
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
     public async Task<IReadOnlyList<PolicyWarning>> FindAsync(IReadOnlyList<NamedPolicy> policies, CancellationToken cancellationToken)
     {
-        var known = directory.IsUsed && policies.Any(policy => policy.NamesGroups) ? await GroupsAsync(cancellationToken) : null;
+        var needsGroups = policies.Any(policy => policy.NamesGroups || policy.HasFallback);
+        var known = directory.IsUsed && needsGroups ? await GroupsAsync(cancellationToken) : null;
         var warnings = new List<PolicyWarning>();
         foreach (var policy in policies)
         {
@@ -29,6 +31,12 @@ public sealed class PolicyWarningService(
                 warnings.AddRange(MissingGroups(policy, known));
             foreach (var (index, stage) in policy.Terms().Stages.Index())
             {
+                foreach (var (path, prefix) in PrefixesIn(policy.Document.Stages?[index]))
+                {
+                    if (!await HasGroupAsync(prefix, known, cancellationToken))
+                        warnings.Add(UnknownPrefix(policy, StageChecks.NameOf(stage, index), prefix, $"stages[{index}].{path}.from"));
+                }
+
                 foreach (var part in StageTrials.PartsOf(stage))
                 {
                     if (await ShortageAsync(part, cancellationToken) is { } shortage)
@@ -71,6 +79,26 @@ public sealed class PolicyWarningService(
     private static bool IsMissingGroup(string? requester, List<Principal> known) =>
         requester is not "*" && PrincipalPattern.TryParse(requester, out var pattern)
         && pattern.NamesGroups && !known.Exists(pattern.Matches);
+
+    private static IEnumerable<(string Path, string Prefix)> PrefixesIn(StageSpec? stage) => (stage?.AllRules() ?? [])
+        .SelectMany(entry => (entry.Rule.From ?? []).Select(name => Lookup.Parse(name)?.GroupPrefix()).OfType<string>()
+            .Select(prefix => (entry.Path, Prefix: prefix)))
+        .DistinctBy(entry => entry.Prefix, StringComparer.Ordinal);
+
+    /// <param name="provisioned">The names and external IDs of the SCIM groups.</param>
+    private async Task<bool> HasGroupAsync(string prefix, List<Principal>? provisioned, CancellationToken cancellationToken) =>
+        provisioned?.Exists(group => group.Name.StartsWith(prefix, StringComparison.Ordinal)) == true
+        || (await members.ListGroupsAsync(prefix, after: null, limit: 1, cancellationToken)).Count > 0;
+
+    private static PolicyWarning UnknownPrefix(NamedPolicy policy, string stage, string prefix, string path) =>
+        new(
+            policy.Name,
+            $"{stage} looks up a group that starts with “{prefix}”, but no known group does. The fallback is always asked instead.",
+            "Correct the prefix, or create the groups. A group also becomes known when a member signs in or arrives through SCIM.")
+        {
+            Code = PolicyWarningCodes.UnknownGroupPrefix,
+            Path = path,
+        };
 
     /// <summary>A stage is short of approvers only if each of its sets is.</summary>
     private async Task<string?> ShortageAsync(Stage stage, CancellationToken cancellationToken)

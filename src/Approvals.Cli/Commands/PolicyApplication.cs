@@ -100,7 +100,7 @@ internal sealed class PolicyApplication(Session session, ParseResult parsed, boo
             }
             catch (ApprovalsException wrong) when (wrong.Code is ErrorCodes.InvalidRequest or ErrorCodes.TooLarge)
             {
-                session.Terminal.Tell($"{file.Path}: {session.Explain(wrong)}");
+                session.Terminal.Tell(ErrorText.OfFile(file.Path, wrong));
             }
         }
 

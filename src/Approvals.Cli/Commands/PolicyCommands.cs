@@ -28,7 +28,8 @@ internal static class PolicyCommands
             foreach (var policy in policies.Items)
             {
                 table.AddRow(
-                    Format.Line(NameOf(policy)), Format.Line(policy.GetProperty("version").ToString()), Format.Line(PolicyText.List(policy, "requesters")),
+                    Format.Line(NameOf(policy)), Format.Line(policy.GetProperty("version").ToString()),
+                    Format.Line(PolicyText.Requesters(policy)),
                     Format.Line(PolicyText.Deciders(policy)), Format.Line(policy.GetProperty("updatedBy").ToString()));
             }
 
@@ -62,7 +63,7 @@ internal static class PolicyCommands
     {
         foreach (var policy in policies)
         {
-            foreach (var warning in (PolicyApplication.WarningsOf(policy) ?? []).Where(warning => warning.Code == "too-few-approvers"))
+            foreach (var warning in (PolicyApplication.WarningsOf(policy) ?? []).Where(warning => !warning.FailsStrictMode))
                 terminal.Tell(HiddenCharacters.MarkLine($"Warning: {NameOf(policy)}: {warning.Message}"));
         }
     }
@@ -74,7 +75,7 @@ internal static class PolicyCommands
         var prune = new Option<bool>("--prune") { Description = "Delete policies that are not defined in any of the files." };
         var strict = new Option<bool>("--strict")
         {
-            Description = "Change nothing and exit with code 1 if a policy has a warning other than too-few-approvers.",
+            Description = "Change nothing and exit with code 1 on any warning other than too-few-approvers and unknown-group-prefix.",
         };
         var allow = new Option<string[]>("--allow")
         {

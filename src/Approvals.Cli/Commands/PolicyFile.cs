@@ -58,6 +58,9 @@ internal sealed record PolicyFile(string Path, string Name, JsonElement Document
             var document = JsonElement.Parse(isYaml ? YamlToJson.Convert(text) : text, Format);
             if (document.ValueKind != JsonValueKind.Object)
                 throw new UsageException($"{source} is not a valid policy: expected a {(isYaml ? "YAML mapping" : "JSON object")}.");
+            // Commenting out the only approver leaves such a key, which would let anyone approve.
+            if (isYaml && YamlToJson.KeysWithoutValue(text).FirstOrDefault(key => key.Value != "description") is { } empty)
+                throw new UsageException($"{source}: line {empty.Start.Line}: {empty.Value} has no value. Add a value, or remove the key.");
             var fileName = System.IO.Path.GetFileNameWithoutExtension(path);
             var name = FieldOf(document, "name") ?? fileName;
             // Only an exported policy has a version. Under another file name it is a copy, which would overwrite the original.
@@ -68,7 +71,7 @@ internal sealed record PolicyFile(string Path, string Name, JsonElement Document
             }
 
             return name != "-" && PolicyName.IsValid(name)
-                ? new PolicyFile(source, name, document)
+                ? new PolicyFile(source, name, PolicyDurations.ToMilliseconds(source, document))
                 : throw new UsageException($"{source}: '{name}' is not a valid policy name. Set 'name' to {PolicyName.Rule}.");
         }
         catch (JsonException fault)

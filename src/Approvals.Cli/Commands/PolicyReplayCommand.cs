@@ -4,6 +4,7 @@ using System.Text.Json;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
 using Approvals.Cli.Service;
+using Approvals.Client;
 using Approvals.Client.Transport;
 using Spectre.Console;
 using Spectre.Console.Rendering;
@@ -43,9 +44,18 @@ internal static class PolicyReplayCommand
             if (await PolicyFile.ReadAsync([parsed.GetValue(path)!], session.Terminal, cancellationToken) is not [var file])
                 throw new UsageException("Replay one policy file at a time.");
             var from = session.Time.GetUtcNow() - (parsed.GetValue(since) ?? TimeSpan.FromDays(90));
-            var report = await ReplayAsync(session.Api(parsed), file, from, parsed.GetValue(limit), session.Terminal, cancellationToken);
-            session.Print(parsed, new Rows(Sections(report)), () => JsonSerializer.Serialize(report, AnswerJson.Default.ReplayReport));
-            return ExitCodes.Ok;
+            try
+            {
+                var api = session.Api(parsed);
+                var report = await ReplayAsync(api, file, from, parsed.GetValue(limit), session.Terminal, cancellationToken);
+                session.Print(parsed, new Rows(Sections(report)), () => JsonSerializer.Serialize(report, AnswerJson.Default.ReplayReport));
+                return ExitCodes.Ok;
+            }
+            catch (ApprovalsException invalid) when (invalid.Code is ErrorCodes.InvalidRequest or ErrorCodes.TooLarge)
+            {
+                session.Terminal.Tell(ErrorText.OfFile(file.Path, invalid));
+                return ExitCodes.Error;
+            }
         });
         return command;
     }
@@ -109,6 +119,8 @@ internal static class PolicyReplayCommand
         var affected = report.Changes.Values.Sum();
         if (report.Examined == 0)
             return $"Policy {report.Policy} has no requests in this period. Check the policy name and --since.";
+        if (report.NotSimulated.Any(field => field is "requesters" or "everyone"))
+            return $"Policy {report.Policy}: the draft changes who can request. A replay cannot tell how many requests it would refuse.";
         return affected == 0 && report.ChangedFields is { Count: > 0 }
             ? $"Policy {report.Policy}: the draft differs, but no effect was found on past requests ({Count(report.Examined)} compared)."
             : $"Policy {report.Policy}: {Count(affected)} of {Count(report.Examined)} requests would be treated differently.";

@@ -133,7 +133,7 @@ internal static class ApprovalView
 
     private static Text? ContextOf(Approval approval, RequestContent? content)
     {
-        if (content is { Artifacts.Count: > 0 })
+        if (content is { Artifacts.Count: > 0 } or { HasForm: true })
             return Lines(content.Values.Concat(content.Artifacts));
         return approval.Context is { ValueKind: JsonValueKind.Object } context && context.EnumerateObject().Any()
             ? Format.Text(JsonText.Indent(context))

@@ -45,6 +45,9 @@ internal static class ErrorText
         _ => CodeAndMessage(failure) + FixOf(failure),
     };
 
+    /// <summary>Names the fields of a file that the server refused. No option can correct them.</summary>
+    public static string OfFile(string path, ApprovalsException failure) => $"{path}: {CodeAndMessage(failure)}";
+
     /// <summary>What is wrong with a text that is no JSON, and in which line.</summary>
     public static string Of(JsonException fault)
     {
@@ -82,6 +85,13 @@ internal static class ErrorText
     private static string CodeAndMessage(ApprovalsException failure)
     {
         var fields = failure.Problem?.Errors?.SelectMany(field => field.Value.Select(message => $"{field.Key}: {message}")).ToList() ?? [];
+        // The field lists the available policies. Only the detail says why the named policy is not among them.
+        if (failure is { Code: ErrorCodes.PolicyViolation, Problem: { Detail: { } detail, Errors: { } errors } }
+            && errors.ContainsKey("policy"))
+        {
+            fields = [detail, .. errors["policy"]];
+        }
+
         return OnOneLine($"{failure.Code}: {(fields.Count > 0 ? string.Join(" ", fields) : failure.Message)}");
     }
 

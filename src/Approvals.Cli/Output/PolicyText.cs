@@ -44,8 +44,15 @@ internal static class PolicyText
     public static string Deciders(JsonElement policy) =>
         ValueOf(policy, "stages") is { ValueKind: JsonValueKind.Array } stages ? Text("stages", stages) : Rule(ValueOf(policy, "approvers"), ValueOf(policy, "requireMinApprovers"));
 
-    /// <summary>The texts of a list, such as the principals in <c>requesters</c>.</summary>
-    public static string List(JsonElement policy, string field) => IsEmpty(ValueOf(policy, field)) ? "" : Text(field, ValueOf(policy, field));
+    /// <summary>Who can request: <c>everyone, service:ci</c>.</summary>
+    public static string Requesters(JsonElement policy)
+    {
+        var listed = ValueOf(policy, "requesters");
+        var names = IsEmpty(listed) ? [] : Texts(listed);
+        if (ValueOf(policy, "everyone").ValueKind == JsonValueKind.True)
+            names.Insert(0, "everyone");
+        return string.Join(", ", names);
+    }
 
     private static IEnumerable<string> Fields(JsonElement policy) => policy.EnumerateObject().Select(field => field.Name).Except(Metadata, StringComparer.Ordinal);
 

@@ -10,6 +10,9 @@ internal sealed record RequestContent(IReadOnlyList<string> Warnings, IReadOnlyL
     /// <summary>What the deadline would do to a request that approves on timeout. Null if the server is older than version 0.5.0.</summary>
     public string? AtDeadline { get; init; }
 
+    /// <summary>True if the values have the labels and formats of a request form.</summary>
+    public bool HasForm { get; init; }
+
     /// <returns>Null if the server is older than version 0.4.0.</returns>
     public static async Task<RequestContent?> ReadAsync(ServiceApi api, Approval approval, CancellationToken cancellationToken)
     {

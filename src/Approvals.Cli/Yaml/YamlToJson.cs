@@ -18,6 +18,12 @@ internal static class YamlToJson
         return Encoding.UTF8.GetString(buffer.WrittenSpan);
     }
 
+    /// <summary>The keys that nothing follows, not even <c>null</c>, in a document that <see cref="Convert"/> accepts.</summary>
+    public static IEnumerable<YamlScalarNode> KeysWithoutValue(string yaml) => RootOf(yaml).AllNodes.OfType<YamlMappingNode>()
+        .SelectMany(mapping => mapping.Children)
+        .Where(member => member.Value is YamlScalarNode { Style: ScalarStyle.Plain, Value: null or "" })
+        .Select(member => (YamlScalarNode)member.Key);
+
     private static YamlNode RootOf(string yaml)
     {
         using var reader = new StringReader(yaml);

@@ -30,6 +30,10 @@ public sealed record AuditPayload(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool RequiresKnownStarter { get; init; }
 
+    /// <summary>True if version 0.5.0 or later stored a policy that reads facts or orders dates.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool UsesFacts { get; init; }
+
     /// <inheritdoc cref="RecordedEvent.Aliases"/>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<Principal>? SharedNames { get; init; }

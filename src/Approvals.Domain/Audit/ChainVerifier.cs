@@ -86,6 +86,9 @@ public static class ChainVerifier
             return "The audit log contains an event that this server version cannot read.";
         }
 
+        // Version 0.4.0 drops the form's labels when it gives a person a pseudonym. The values are then shown as they were sent.
+        if (approval.Request.Form is null)
+            given = given with { Request = given.Request with { Form = null } };
         // No event records a collection or a restore.
         var recorded = approval is Approval.Decided decided ? decided with { CollectedAt = null, RestoredAt = null } : approval;
         var different = MembersOf(recorded).Zip(MembersOf(given))
@@ -94,6 +97,8 @@ public static class ChainVerifier
         // The conditions of an automatic approval are in no view, but receipts sign them.
         if (PolicyView.Of(approval.Request).Hash() != PolicyView.Of(given.Request).Hash())
             different.Add("policy");
+        if (!(approval.Request.Form ?? []).SequenceEqual(given.Request.Form ?? []))
+            different.Add("form");
         // No view has the principals as which a vote counts, but the evidence export does.
         if (different.Count == 0 && !RightsOf(approval).SequenceEqual(RightsOf(given)))
             different.Add("voting rights");

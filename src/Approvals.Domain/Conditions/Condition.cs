@@ -4,7 +4,7 @@ using Approvals.Domain.Json;
 
 namespace Approvals.Domain.Conditions;
 
-/// <summary>One node of a condition. It has exactly one of: all, any, not, some or every with where, or path or claim with op.</summary>
+/// <summary>One node of a condition. It has one of: all, any, not, some or every with where, or path, claim or fact with op.</summary>
 public sealed record Condition
 {
     /// <summary>Holds if every condition in the list holds.</summary>
@@ -39,17 +39,30 @@ public sealed record Condition
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Claim { get; init; }
 
+    /// <summary>One of <see cref="FactPointers.All"/>. It replaces <see cref="Path"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Fact { get; init; }
+
     /// <summary>One of <see cref="ConditionValidator.Operators"/>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Op { get; init; }
 
-    /// <summary>The operand that the value at <see cref="Path"/> or <see cref="Claim"/> is compared with.</summary>
+    /// <summary>The operand that the path, claim or fact is compared with.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     [JsonConverter(typeof(NullableJsonConverter))]
     public RawJson? Value { get; init; }
 
     /// <summary>True if this node or a node below it reads a claim.</summary>
     public bool UsesClaims() => Nodes().Any(node => node.Claim is not null);
+
+    /// <summary>True if a node reads a fact, or orders a value by a date or relative time. Version 0.4.0 can do neither.</summary>
+    public bool UsesFacts() => Nodes().Any(node => node.Fact is not null || node.OrdersByDate() || RelativeTime.Of(node) is not null);
+
+    internal bool IsOrdering() => Op is "lt" or "le" or "gt" or "ge";
+
+    /// <summary>True if this node orders a value by a fixed date.</summary>
+    internal bool OrdersByDate() =>
+        IsOrdering() && Value?.Parse() is { ValueKind: JsonValueKind.String } text && CalendarDate.Parse(text.GetString()) is not null;
 
     /// <summary>True if this node or a node below it uses <c>runsOnly</c>.</summary>
     public bool UsesCommandLists() => Nodes().Any(node => node.Op == "runsOnly");

@@ -20,9 +20,13 @@ public sealed class ConditionEvaluator(RawJson context, RawJson? claims = null)
 
     private const int BytesPerStep = 16;
 
+    private const int StepsPerRelativeTime = 10;
+
     private readonly JsonElement root = Canonical(context);
     private readonly Dictionary<RawJson, JsonElement> operands = new(ReferenceEqualityComparer.Instance);
     private Dictionary<Condition, ConditionResult>? claimResults;
+    private Dictionary<Condition, ConditionResult>? factResults;
+    private Dictionary<Condition, RelativeTime?>? relativeTimes;
     private Dictionary<RawJson, CommandList>? commandLists;
     private Dictionary<string, IReadOnlyList<string[]>?>? commandLines;
     private JsonElement? claimsRoot;
@@ -30,6 +34,9 @@ public sealed class ConditionEvaluator(RawJson context, RawJson? claims = null)
 
     /// <summary>All evaluators of one request share this budget.</summary>
     internal MatchBudget Patterns { get; init; } = new();
+
+    /// <summary>If null, conditions work as in version 0.4.0: facts, relative times and the order of dates are unknown.</summary>
+    private CreationFacts? Facts { get; init; }
 
     /// <summary>True if every comparison of a claim is unknown although there are claims.</summary>
     private bool DistrustsClaims { get; init; }
@@ -41,13 +48,14 @@ public sealed class ConditionEvaluator(RawJson context, RawJson? claims = null)
     private bool IgnoresMasks { get; init; }
 
     /// <summary>An evaluator that takes a request as it was sent, including masked values and the claims of an outsider's run.</summary>
-    internal static ConditionEvaluator AsSent(RawJson context, Workload? workload, MatchBudget patterns) =>
-        new(context, workload?.AllClaims ?? workload?.Claims) { Patterns = patterns, IgnoresMasks = true };
+    internal static ConditionEvaluator AsSent(RawJson context, Workload? workload, CreationFacts? facts, MatchBudget patterns) =>
+        new(context, workload?.AllClaims ?? workload?.Claims) { Facts = facts, Patterns = patterns, IgnoresMasks = true };
 
     /// <summary>An evaluator for a request.</summary>
-    internal static ConditionEvaluator For(RawJson context, Workload? workload, MatchBudget patterns) =>
+    internal static ConditionEvaluator For(RawJson context, Workload? workload, CreationFacts? facts, MatchBudget patterns) =>
         new(context, workload?.AllClaims ?? workload?.Claims)
         {
+            Facts = facts,
             Patterns = patterns,
             DistrustsClaims = workload?.OutsiderEvent is not null,
         };
@@ -72,6 +80,7 @@ public sealed class ConditionEvaluator(RawJson context, RawJson? claims = null)
         { Not: { } not } => !Judge(not, scope, findings),
         { Where: not null } => Record(ForEachEntry(condition, scope), findings),
         { Claim: not null } => Record(ClaimResult(condition), findings),
+        { Fact: not null } => Record(FactResult(condition), findings),
         _ => Record(Leaf(condition, scope), findings),
     };
 
@@ -124,6 +133,49 @@ public sealed class ConditionEvaluator(RawJson context, RawJson? claims = null)
         return claimResults[condition] = result with { Claim = condition.Claim, Actual = recorded };
     }
 
+    /// <summary>Like a claim, a fact is compared once for all entries of a list.</summary>
+    private ConditionResult FactResult(Condition condition)
+    {
+        steps++;
+        factResults ??= new(ReferenceEqualityComparer.Instance);
+        if (factResults.TryGetValue(condition, out var known))
+            return known;
+        var actual = Facts?.ValueOf(condition.Fact!);
+        var held = actual is null ? null : TestFact(condition, actual.Parse());
+        var recorded = actual?.Size > MostRecorded ? null : actual;
+        return factResults[condition] = new ConditionResult(null, condition.Op!, condition.Value, recorded)
+        {
+            Fact = condition.Fact,
+            Held = held is true,
+            Unknown = held is null,
+        };
+    }
+
+    private bool? TestFact(Condition leaf, JsonElement actual)
+    {
+        if (!FactOperands.ComparesPrincipals(leaf))
+            return Test(leaf, actual, Resolve(leaf, actual));
+        var initiator = Facts!.Initiator!;
+        if (leaf.Fact == FactPointers.InitiatorGroups)
+            return initiator.IsIn(FactOperands.PrincipalsIn(leaf).Single());
+        var isListed = FactOperands.PrincipalsIn(leaf).Any(initiator.HasName);
+        return leaf.Op == "ne" ? !isListed : isListed;
+    }
+
+    /// <returns>Null unless the operand is a relative time, and the time is known.</returns>
+    private RawJson? Resolve(Condition leaf, JsonElement? actual)
+    {
+        if (Facts is null)
+            return null;
+        relativeTimes ??= new(ReferenceEqualityComparer.Instance);
+        if (!relativeTimes.TryGetValue(leaf, out var relative))
+            relative = relativeTimes[leaf] = RelativeTime.Of(leaf);
+        if (relative is null)
+            return null;
+        steps += StepsPerRelativeTime;
+        return Facts.Resolve(relative, actual);
+    }
+
     private ConditionResult Leaf(Condition condition, ContextValue scope)
     {
         var pointer = condition.Claim ?? condition.Path!;
@@ -132,23 +184,25 @@ public sealed class ConditionEvaluator(RawJson context, RawJson? claims = null)
         var actual = found.Element;
         var isMasked = condition.Op == "exists" ? found.IsHidden || (actual is null && found.HidesData()) : found.HidesData();
         HasMetMask |= isMasked;
-        var held = isMasked ? null : Test(condition, actual);
+        var resolved = Resolve(condition, actual);
+        var held = isMasked ? null : Test(condition, actual, resolved);
         var recorded = actual is { } seen && JsonMarshal.GetRawUtf8Value(seen).Length <= MostRecorded ? new RawJson(seen.GetRawText()) : null;
         return new ConditionResult(condition.Path, condition.Op!, condition.Value, recorded)
         {
             Held = held is true,
             Unknown = held is null,
             Masked = isMasked,
+            Resolved = resolved,
         };
     }
 
-    private bool? Test(Condition leaf, JsonElement? actual)
+    private bool? Test(Condition leaf, JsonElement? actual, RawJson? resolved)
     {
         if (leaf.Op == "exists")
             return actual is not null;
         if (actual is not { } value || leaf.Value is not { } operand)
             return null;
-        return leaf.Op == "runsOnly" ? RunsOnly(value, operand) : Compare(leaf.Op!, value, OperandOf(operand), Patterns);
+        return leaf.Op == "runsOnly" ? RunsOnly(value, operand) : Compare(leaf.Op!, value, resolved?.Parse() ?? OperandOf(operand));
     }
 
     /// <summary>Splits each value once, because many conditions can read the same long script.</summary>
@@ -182,7 +236,7 @@ public sealed class ConditionEvaluator(RawJson context, RawJson? claims = null)
     /// </summary>
     private static JsonElement Canonical(RawJson json) => JsonElement.Parse(CanonicalJson.Write(json.Parse()));
 
-    private static bool? Compare(string op, JsonElement actual, JsonElement value, MatchBudget patterns) => (op, actual.ValueKind, value.ValueKind) switch
+    private bool? Compare(string op, JsonElement actual, JsonElement value) => (op, actual.ValueKind, value.ValueKind) switch
     {
         ("eq", _, _) => Same(actual, value),
         ("ne", _, _) => !Same(actual, value),
@@ -194,7 +248,7 @@ public sealed class ConditionEvaluator(RawJson context, RawJson? claims = null)
         ("contains", JsonValueKind.Array, _) => AnyOf(actual.EnumerateArray().Select(item => Same(item, value))),
         ("contains", JsonValueKind.String, JsonValueKind.String) => actual.GetString()!.Contains(value.GetString()!, StringComparison.Ordinal),
         ("startsWith", JsonValueKind.String, JsonValueKind.String) => actual.GetString()!.StartsWith(value.GetString()!, StringComparison.Ordinal),
-        ("matches", JsonValueKind.String, JsonValueKind.String) => patterns.IsMatch(value.GetString()!, actual.GetString()!),
+        ("matches", JsonValueKind.String, JsonValueKind.String) => Patterns.IsMatch(value.GetString()!, actual.GetString()!),
         _ => null,
     };
 
@@ -203,13 +257,16 @@ public sealed class ConditionEvaluator(RawJson context, RawJson? claims = null)
 
     private static JsonValueKind TypeOf(JsonElement value) => value.ValueKind == JsonValueKind.False ? JsonValueKind.True : value.ValueKind;
 
-    /// <summary>Compares numbers by value and RFC 3339 times by the moment. Null for everything else, because "20000" comes before "3000" as a text.</summary>
-    private static int? Order(JsonElement left, JsonElement right) => (left.ValueKind, right.ValueKind) switch
+    /// <summary>Orders numbers, timestamps and dates. Other strings have no order, because "20000" would precede "3000".</summary>
+    private int? Order(JsonElement left, JsonElement right) => (left.ValueKind, right.ValueKind) switch
     {
         (JsonValueKind.Number, JsonValueKind.Number) => OrderOfNumbers(left, right),
-        (JsonValueKind.String, JsonValueKind.String) => Rfc3339Time.Compare(left.GetString()!, right.GetString()!),
+        (JsonValueKind.String, JsonValueKind.String) => OrderOfTimes(left.GetString()!, right.GetString()!),
         _ => null,
     };
+
+    private int? OrderOfTimes(string left, string right) =>
+        Rfc3339Time.Compare(left, right) ?? (Facts is null ? null : CalendarDate.Compare(left, right));
 
     /// <summary>Compares as double, and then by all digits, because different large integers may be the same double.</summary>
     private static int OrderOfNumbers(JsonElement left, JsonElement right)

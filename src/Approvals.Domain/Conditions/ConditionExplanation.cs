@@ -2,6 +2,8 @@ using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Approvals.Common.Text;
+using Approvals.Domain.Context;
+using Approvals.Domain.Highlights;
 using Approvals.Domain.Json;
 using Approvals.Domain.Principals;
 
@@ -36,10 +38,12 @@ public static partial class ConditionExplanation
 
     /// <param name="context">The context from which values are quoted.</param>
     /// <param name="claims">The claims from which values are quoted; null if the request has no workload.</param>
+    /// <param name="form">The labels and formats of the values; null if the request has none.</param>
     /// <returns>A clause that can follow "because".</returns>
-    public static string Of(Condition condition, ConditionEvaluation result, JsonElement context, RawJson? claims)
+    public static string Of(
+        Condition condition, ConditionEvaluation result, JsonElement context, RawJson? claims, IReadOnlyList<FieldFormat>? form = null)
     {
-        var values = new Values(context, claims?.Parse());
+        var values = new Values(context, claims?.Parse(), new FormLabels(form));
         var facts = Explain(condition, new Queue<ConditionResult>(result.Findings), "", values).Facts
             .Distinct(StringComparer.Ordinal).ToList();
         var more = facts.Count - MaxFacts;
@@ -66,15 +70,29 @@ public static partial class ConditionExplanation
         if (!findings.TryDequeue(out var finding))
             return new Explained(null, []);
         bool? held = finding.Unknown ? null : finding.Held;
+        if (condition.Fact is not null)
+            return new Explained(held, [ServerFact(condition, held, finding.Actual)]);
         if (condition.Claim is { } claim)
             return new Explained(held, [finding.Untrusted ? Distrusted : ClaimFact(condition, held, claim, values.Claims)]);
         var pointer = root + finding.Path;
+        var field = values.Form.At(pointer);
+        var name = field?.Label ?? ConditionText.NameOfPath(pointer);
         if (finding is { Masked: true, Unknown: true })
-            return new Explained(null, [$"{ConditionText.NameOfPath(pointer)} is masked or omitted"]);
+            return new Explained(null, [$"{name} is masked or omitted"]);
         if (finding is { Entry: { } entry, Findings: { } ofEntry })
             return new Explained(held, Explain(condition.Where!, new Queue<ConditionResult>(ofEntry), $"{pointer}/{entry}", values).Facts);
-        return new Explained(held, [Fact(condition, held, ConditionText.NameOfPath(pointer), JsonPointer.Find(values.Context, pointer))]);
+        return new Explained(held, [Fact(condition, held, name, JsonPointer.Find(values.Context, pointer), field)]);
     }
+
+    private static string ServerFact(Condition condition, bool? held, RawJson? actual) => (condition.Fact, held) switch
+    {
+        (FactPointers.InitiatorGroups, null) => "the initiator's current groups are not verified",
+        (FactPointers.InitiatorGroups, _) when condition.Op == "exists" => "the initiator's current groups are verified",
+        (FactPointers.InitiatorGroups, { } isMember) => ConditionText.OfMembership(condition, isMember),
+        _ when actual is not null => Fact(condition, held, FactPointers.NameOf(condition.Fact!), actual.Parse()),
+        (FactPointers.InitiatorName, _) => "the initiator is not verified, or outsiders can start the run",
+        _ => "the local time is unknown",
+    };
 
     private static string ClaimFact(Condition condition, bool? held, string claim, JsonElement? claims)
     {
@@ -87,7 +105,7 @@ public static partial class ConditionExplanation
             : $"the workload token has no claim {ConditionText.NameOf(claim)}";
     }
 
-    private static string Fact(Condition condition, bool? held, string name, JsonElement? actual)
+    private static string Fact(Condition condition, bool? held, string name, JsonElement? actual, FieldFormat? field = null)
     {
         if (actual is not { } value)
             return $"{name} is missing";
@@ -101,30 +119,35 @@ public static partial class ConditionExplanation
 
         if (condition.Op == "exists")
             return $"{name} is present";
-        var operand = Quoted(condition.Value!.Parse()) ?? (condition.Op == "runsOnly" ? "the listed commands" : "the policy's value");
-        var subject = Quoted(value) is { } quoted ? $"{name} ({quoted})" : name;
+        var operand = RelativeTime.Of(condition)?.Describe()
+            ?? Quoted(condition.Value!.Parse(), field)
+            ?? (condition.Op == "runsOnly" ? "the listed commands" : "the policy's value");
+        var subject = Quoted(value, field) is { } quoted ? $"{name} ({quoted})" : name;
         if (held is null && condition.Op == "matches" && value.ValueKind == JsonValueKind.String)
             return $"matching {subject} against {operand} exceeded a limit";
         if (held is null && condition.Op == "runsOnly" && value.ValueKind == JsonValueKind.String)
             return $"{subject} is not a plain list of commands (it may have a variable, substitution or redirection)";
         if (held is not { } isTrue)
             return $"{subject} cannot be compared with {operand}";
-        var verb = isTrue ? Verbs[condition.Op!].True : Verbs[condition.Op!].False;
+        var verbs = ConditionText.TimeVerbsOf(condition) ?? Verbs[condition.Op!];
+        var verb = isTrue ? verbs.True : verbs.False;
         return $"{(verb == "is" ? name : subject)} {verb} {operand}";
     }
 
-    private static string? Quoted(JsonElement value)
+    private static string? Quoted(JsonElement value, FieldFormat? field)
     {
         var text = value.ValueKind == JsonValueKind.Number ? value.GetRawText() : CanonicalJson.Write(value);
         if (Encoding.UTF8.GetByteCount(text) > MaxQuoted)
             return null;
+        if (field is { Kind: not HighlightKind.Number } && field.Format(value) is { } formatted)
+            return formatted;
         return value.ValueKind == JsonValueKind.Number ? ThousandsSeparator().Replace(text, ",") : Credentials.Mask(text);
     }
 
     [GeneratedRegex(@"(?<=\A-?[0-9]+)(?=([0-9]{3})+(\.|\z))", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex ThousandsSeparator();
 
-    private sealed record Values(JsonElement Context, JsonElement? Claims);
+    private sealed record Values(JsonElement Context, JsonElement? Claims, FormLabels Form);
 
     private sealed record Explained(bool? Value, IReadOnlyList<string> Facts);
 }

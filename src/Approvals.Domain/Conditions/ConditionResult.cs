@@ -4,7 +4,7 @@ using Approvals.Domain.Json;
 namespace Approvals.Domain.Conditions;
 
 /// <summary>The result of one leaf of the expression.</summary>
-/// <param name="Path">Null for a comparison of a <see cref="Claim"/>.</param>
+/// <param name="Path">Null for a comparison of a <see cref="Claim"/> or <see cref="Fact"/>.</param>
 /// <param name="Value">The operand.</param>
 /// <param name="Actual">The value at the path; null if there is none, and if it is longer than 1 KiB: the context has it too.</param>
 public sealed record ConditionResult(
@@ -13,6 +13,14 @@ public sealed record ConditionResult(
     /// <summary>The pointer of the compared claim; null for a value of the context.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Claim { get; init; }
+
+    /// <summary>The pointer of the compared fact; null for any other value.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Fact { get; init; }
+
+    /// <summary>The date or timestamp that a <see cref="RelativeTime"/> meant; null for any other operand.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RawJson? Resolved { get; init; }
 
     /// <summary>True if the claim was not compared, because outsiders can start the run.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

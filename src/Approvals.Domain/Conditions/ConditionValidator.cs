@@ -38,10 +38,10 @@ public static class ConditionValidator
             return "A condition must not be null.";
         if (condition is not { Some: null, Every: null, Where: null })
             return ErrorInListCondition(condition, listDepth + 1);
-        var comparison = condition.Op ?? condition.Path ?? condition.Claim;
+        var comparison = condition.Op ?? condition.Path ?? condition.Claim ?? condition.Fact;
         var kinds = new object?[] { condition.All, condition.Any, condition.Not, comparison }.Count(part => part is not null);
         if (kinds != 1)
-            return "A condition must have exactly one of: all, any, not, path with op, or claim with op.";
+            return "A condition must have exactly one of: all, any, not, path with op, claim with op, or fact with op.";
         if ((condition.All ?? condition.Any) is { } parts)
             return ErrorInList(parts, listDepth);
         return condition.Not is { } not ? ErrorIn(not, listDepth) : ErrorInLeaf(condition);
@@ -55,6 +55,8 @@ public static class ConditionValidator
     {
         if (condition.Claim is not null)
             return "A list condition reads the context and cannot have claim. To search a list in a claim, use claim with contains.";
+        if (condition.Fact is not null)
+            return "A list condition reads the context and cannot have fact. To test for a group, use fact with contains.";
         if (condition is not { Where: { } where, All: null, Any: null, Not: null, Path: null, Op: null, Value: null } || (condition.Some is null) == (condition.Every is null))
             return "A list condition must have where, either some or every, and no other fields.";
         if (!JsonPointer.IsValid(condition.Some ?? condition.Every!))
@@ -66,6 +68,9 @@ public static class ConditionValidator
     {
         { Path: not null, Claim: not null } =>
             "Use either path or claim, not both. path reads the context, and claim reads the verified claims of a workload token.",
+        { Fact: not null } and not { Path: null, Claim: null } => "Use only one of path, claim, and fact.",
+        { Fact: { } fact } when FactPointers.All.Contains(fact, StringComparer.Ordinal) => null,
+        { Fact: not null } => $"fact must be one of: {string.Join(", ", FactPointers.All)}.",
         { Claim: { } claim } => ErrorInClaim(claim),
         { Path: { } path } when JsonPointer.IsValid(path) => null,
         _ => "path must be a JSON Pointer, such as /environment.",
@@ -83,8 +88,13 @@ public static class ConditionValidator
 
     private static string? ErrorInLeaf(Condition leaf)
     {
-        if (ErrorInPointer(leaf) is { } error)
+        if ((ErrorInPointer(leaf) ?? ErrorInComparison(leaf)) is { } error)
             return error;
+        return leaf.Fact is null ? null : FactOperands.FindError(leaf);
+    }
+
+    private static string? ErrorInComparison(Condition leaf)
+    {
         if (leaf.Op is null || !Operators.Contains(leaf.Op))
             return $"op must be one of: {string.Join(", ", Operators)}.";
         var value = leaf.Value?.Parse();
@@ -98,7 +108,10 @@ public static class ConditionValidator
             "contains" or "startsWith" or "matches" when value is { ValueKind: JsonValueKind.String } text && text.GetString()!.Length == 0 =>
                 $"{leaf.Op} requires a non-empty string because an empty string matches everything.",
             "in" => value is { ValueKind: JsonValueKind.Array } list && list.GetArrayLength() > 0 ? null : "in requires an array with at least one value.",
-            "lt" or "le" or "gt" or "ge" => value is { ValueKind: JsonValueKind.Number or JsonValueKind.String } ? null : $"{leaf.Op} requires a number or a string.",
+            "lt" or "le" or "gt" or "ge" => value is { ValueKind: JsonValueKind.Number or JsonValueKind.String }
+                || RelativeTime.Of(leaf) is not null
+                ? null
+                : $"{leaf.Op} requires a number or a string, or an ISO 8601 duration in whole units, such as {{\"now\": \"-P30D\"}}.",
             "startsWith" => value is { ValueKind: JsonValueKind.String } ? null : "startsWith requires a string.",
             "matches" => value is { ValueKind: JsonValueKind.String } text
                 ? SafePattern.FindError(text.GetString()!)

@@ -27,7 +27,7 @@ public sealed record ContextFacts
     }
 
     /// <summary>First what changed or is new, then what was removed, then the rest, each in the order of its context.</summary>
-    public IReadOnlyList<Fact> All { get; }
+    public IReadOnlyList<Fact> All { get; private init; }
 
     /// <summary>
     /// How many facts, from the beginning of <see cref="All"/>, are changed, added or removed. 0 if the contexts are equal or were not compared.
@@ -58,7 +58,21 @@ public sealed record ContextFacts
     }
 
     /// <summary>The context of an approval, compared with that of an earlier one, which was not erased, if there is one.</summary>
-    public static ContextFacts Of(Approval approval, Approval? before)
+    public static ContextFacts Of(Approval approval, Approval? before) =>
+        Compare(approval, before).WithForm(approval.Request.Form, before?.Request.Form);
+
+    /// <summary>Gives the values of a form their labels and formats.</summary>
+    /// <param name="earlierForm">The form of the request that the context was compared with.</param>
+    public ContextFacts WithForm(IReadOnlyList<FieldFormat>? form, IReadOnlyList<FieldFormat>? earlierForm = null)
+    {
+        if (form is null && earlierForm is null)
+            return this;
+        var labels = new FormLabels(form);
+        var earlier = new FormLabels(earlierForm);
+        return this with { All = [.. All.Select(fact => labels.Apply(fact, earlier))] };
+    }
+
+    private static ContextFacts Compare(Approval approval, Approval? before)
     {
         var context = approval.Request.Context;
         if (before is null)

@@ -13,6 +13,12 @@ public sealed record Fact(string Pointer, string Name, FactChange Change)
     /// <summary>Null if the value is new or has not changed, and if there is no earlier context.</summary>
     public JsonElement? Before { get; init; }
 
+    /// <summary>The form field of <see cref="Now"/>; null if there is none.</summary>
+    public FieldFormat? Field { get; init; }
+
+    /// <summary>The form field of <see cref="Before"/>, from the earlier request; null if there is none.</summary>
+    public FieldFormat? FieldBefore { get; init; }
+
     /// <summary>True if the value was changed, added or removed.</summary>
     public bool IsChanged => Change != FactChange.None;
 

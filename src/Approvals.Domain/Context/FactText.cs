@@ -33,6 +33,8 @@ public sealed record FactText(string Text, string? Label)
         _ => new FactText(value.GetRawText(), null),
     };
 
+    internal static FactText Quoted(string text) => new(Quote(text), "text");
+
     /// <summary>The canonical form writes a number as the nearest double, which can be another number.</summary>
     private static FactText OfJson(JsonElement value)
     {
@@ -47,7 +49,7 @@ public sealed record FactText(string Text, string? Label)
         _ when char.IsWhiteSpace(text[0]) || char.IsWhiteSpace(text[^1]) => new FactText(IsShownInLines(text, isOneLine) ? text : Quote(text), "leading or trailing whitespace"),
         // Normalized first, because a text in other forms of letters, such as full-width digits, looks like a value of another type too.
         _ when LooksLikeAnother(NormalForm.Of(text, NormalizationForm.FormKC)) || HasDisplayMark(text) || isOneLine && text.Any(char.IsControl) =>
-            new FactText(Quote(text), "text"),
+            Quoted(text),
         _ => new FactText(text, null),
     };
 

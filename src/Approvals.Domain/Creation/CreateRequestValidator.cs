@@ -1,6 +1,5 @@
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Json;
-using Approvals.Domain.Participants;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -52,11 +51,13 @@ public static class CreateRequestValidator
             HighlightSpecReader.CheckValues(errors, request.Highlights ?? [], request.Context);
         if (!errors.Any)
             TimingSpecReader.CheckLevels(errors, request);
+        if (!errors.Any && starters?.Facts is { } facts && draft.UsesFacts())
+            request = request with { Facts = facts.For(draft.Conditions(), request.Workload) };
         if (!errors.Any)
             request = EscalationTargets.Restrict(request, ApproverLookups.Resolve(Router.Route(request), starters));
         // Nobody votes on a rejected request, and the requester needs the rule's reason.
         if (AutomaticDecision.RejectionOf(request) is null)
-            CheckReachable(errors, draft, request);
+            QuorumCheck.Check(errors, draft, request, request.PolicyPositions());
         return errors.Any ? (null, errors.ToErrors()) : (request, errors.ToErrors());
     }
 
@@ -102,20 +103,6 @@ public static class CreateRequestValidator
         };
     }
 
-    /// <summary>Checks that the named approvers can meet the quorum, unless there are other errors.</summary>
-    internal static void CheckReachable(ValidationErrors errors, RequestTerms terms, ApprovalRequest request)
-    {
-        if (errors.Any || Reachability.IsReachable(request))
-            return;
-
-        var excluded = request is { Initiator: null, Workload: null } ? "The requester" : "The requester and the initiator";
-        if (request.AlsoStartedBy is not null)
-            excluded = "The requester and the users who started the run";
-        errors.Add(
-            terms.Stages is null ? "approvers" : "stages",
-            $"There are not enough approvers to reach the quorum. {excluded} cannot vote unless self-approval is allowed.");
-    }
-
     private static List<Principal>? AlsoStartedBy(ValidationErrors errors, CreateApprovalRequest draft)
     {
         var texts = draft.AlsoStartedBy ?? [];
@@ -146,6 +133,9 @@ public static class CreateRequestValidator
 
     private static void CheckPolicyOnlyFields(ValidationErrors errors, RequestTerms terms)
     {
+        errors.Add(
+            "policy", "A condition on the time requires a named policy with a timeZone. Save a policy, and name it in the request.",
+            when: terms.UsesFacts() && terms.UsesLocalTime());
         foreach (var (index, stage) in (terms.Stages ?? []).Take(PolicySpecReader.MaxStages).Index())
         {
             foreach (var field in (stage?.PolicyOnlyFields() ?? []).Take(PolicySpecReader.MaxRules))

@@ -1,3 +1,4 @@
+using Approvals.Domain.Conditions;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Routing;
@@ -28,6 +29,9 @@ public sealed record Starters(Caller Requester, Person? Initiator)
 
     /// <summary>Null unless the policy has a fallback, and the directory was read.</summary>
     public KnownApprovers? Approvers { get; init; }
+
+    /// <summary>The facts that conditions can read; null if they were not looked up.</summary>
+    public CreationFacts? Facts { get; init; }
 
     /// <summary>The user whose manager a policy can ask: the requester, or the verified initiator.</summary>
     public Principal? VerifiedUser => Requester.Self.IsUser ? Requester.Name : VerifiedInitiator;

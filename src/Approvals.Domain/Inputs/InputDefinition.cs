@@ -22,6 +22,10 @@ public sealed record InputDefinition
     /// <summary>The allowed values of a choice; other types have none.</summary>
     public IReadOnlyList<string>? Choices { get; init; }
 
+    /// <summary>The currency of a money field, such as <c>EUR</c>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Currency { get; init; }
+
     /// <summary>True if an approval must have the value.</summary>
     public bool Required { get; init; }
 
@@ -36,7 +40,9 @@ public sealed record InputDefinition
     public JsonValue ValueOf(string typed) => Type switch
     {
         InputType.Boolean when typed is "true" or "false" => JsonValue.Create(typed == "true"),
-        InputType.Number when double.TryParse(typed, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) && double.IsFinite(number) => JsonValue.Create(number),
+        InputType.Number or InputType.Money
+            when double.TryParse(typed, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) && double.IsFinite(number) =>
+            JsonValue.Create(number),
         _ => JsonValue.Create(typed),
     };
 }

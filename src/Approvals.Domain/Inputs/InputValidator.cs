@@ -1,7 +1,9 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Approvals.Common.Json;
 using Approvals.Common.Text;
 using Approvals.Domain.Conditions;
+using Approvals.Domain.Context;
 using Approvals.Domain.Json;
 
 namespace Approvals.Domain.Inputs;
@@ -50,6 +52,9 @@ public static class InputValidator
     private static string? ErrorIn(InputDefinition definition, JsonElement value, bool complete, PatternBudget patterns) => definition.Type switch
     {
         InputType.Number => value.ValueKind == JsonValueKind.Number ? null : "Must be a number, such as 12.5.",
+        InputType.Money => value.ValueKind == JsonValueKind.Number ? null : $"Must be an amount in {definition.Currency}, such as 1249.50.",
+        InputType.Date => ValueFormats.Day(value) is null ? "Must be a date in the format YYYY-MM-DD." : null,
+        InputType.Link when !ValueFormats.IsUrl(value.AsString() ?? "") => "Must be a URL that starts with https:// or http://.",
         InputType.Boolean => value.ValueKind is JsonValueKind.True or JsonValueKind.False ? null : "Must be true or false.",
         InputType.Choice => value.ValueKind == JsonValueKind.String && definition.Choices!.Contains(value.GetString())
             ? null

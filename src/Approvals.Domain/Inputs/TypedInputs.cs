@@ -12,8 +12,11 @@ public static class TypedInputs
     public static bool NeedsYesOrNo(InputDefinition definition) => definition is { Type: InputType.Boolean, Required: true };
 
     /// <param name="typed">What a field contains; null or empty when it is blank. A checkbox that is not ticked sends nothing, and means false.</param>
+    /// <param name="parse">Converts a text to its value. Defaults to <see cref="InputDefinition.ValueOf"/>.</param>
     /// <returns>Null when there is no value.</returns>
-    public static RawJson? Read(IReadOnlyList<InputDefinition> definitions, Func<InputDefinition, string?> typed)
+    public static RawJson? Read(
+        IReadOnlyList<InputDefinition> definitions, Func<InputDefinition, string?> typed,
+        Func<InputDefinition, string, JsonNode>? parse = null)
     {
         var values = new JsonObject();
         foreach (var definition in definitions)
@@ -22,7 +25,7 @@ public static class TypedInputs
             if (definition is { Type: InputType.Boolean, Required: false })
                 values[definition.Name] = text == "true";
             else if (!string.IsNullOrEmpty(text))
-                values[definition.Name] = definition.ValueOf(text);
+                values[definition.Name] = parse?.Invoke(definition, text) ?? definition.ValueOf(text);
         }
 
         return values.Count == 0 ? null : new RawJson(values.ToJsonString());

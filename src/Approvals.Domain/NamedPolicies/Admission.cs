@@ -1,4 +1,6 @@
+using Approvals.Domain.Conditions;
 using Approvals.Domain.Creation;
+using Approvals.Domain.Inputs;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Routing;
@@ -53,15 +55,11 @@ public sealed record Admission
 
     /// <summary>The named policy under which the request would be made; null if there is none.</summary>
     public static NamedPolicy? PolicyFor(CreateApprovalRequest draft, Caller caller, PolicySet policies) =>
-        PolicyAmong([.. policies.For(caller)], draft, caller, policies);
-
-    private static NamedPolicy? PolicyAmong(List<NamedPolicy> open, CreateApprovalRequest draft, Caller caller, PolicySet policies) =>
-        draft.Policy is { } name ? open.Find(policy => policy.Name == name) : policies.IsBound(caller) && open is [var only] ? only : null;
+        draft.Policy is null ? policies.DefaultFor(caller) : policies.For(caller).FirstOrDefault(policy => policy.Name == draft.Policy);
 
     private static Admission Judge(CreateApprovalRequest draft, Caller caller, PolicySet policies, RequestDefaults defaults, bool isPolicyRequired, Starters starters)
     {
-        List<NamedPolicy> open = [.. policies.For(caller)];
-        var policy = PolicyAmong(open, draft, caller, policies);
+        var policy = PolicyFor(draft, caller, policies);
         if (policy is not null)
             return Under(policy, draft, caller, defaults, starters);
         // What cannot be read is reported first, so that nobody asks for rights because of a misspelling.
@@ -70,17 +68,18 @@ public sealed record Admission
             return new Admission { Errors = errors };
         if (draft.Policy is null && !policies.IsBound(caller) && !isPolicyRequired)
             return draft.Allowance is null ? Accept(request, caller) : new Admission { Errors = OnlyPoliciesOffer };
-        return Refuse(caller, WithoutPolicy(draft.Policy, open.Count), new Dictionary<string, string[]>(StringComparer.Ordinal) { ["policy"] = [Advice(open, policies.DeletedFor(caller), caller.ShownGroups)] });
+        return RefuseWithoutPolicy(draft.Policy, caller, policies);
     }
 
-    private static string WithoutPolicy(string? name, int choices) => name switch
+    private static Admission RefuseWithoutPolicy(string? name, Caller caller, PolicySet policies)
     {
-        null when choices == 0 => "No policy is available to you.",
-        null => "Specify a policy for this request.",
-        _ when PolicyValidator.IsName(name) => $"Policy {name} does not exist or is not available to you.",
-        // A name with a look-alike letter would be shown like that of the policy that was meant.
-        _ => $"The policy name is invalid. Use 1 to {PolicyValidator.MaxName} lowercase letters, digits, periods, underscores, or hyphens.",
-    };
+        List<NamedPolicy> open = [.. policies.For(caller)];
+        var advice = Advice(open, policies.DeletedFor(caller), caller.ShownGroups);
+        var errors = new Dictionary<string, string[]>(StringComparer.Ordinal) { ["policy"] = [advice] };
+        if (name is not null)
+            return Refuse(caller, policies.WhyUnavailable(name, caller)!, errors);
+        return Refuse(caller, open.Count == 0 ? "No policy is available to you." : "Specify a policy for this request.", errors);
+    }
 
     private static string Advice(IEnumerable<NamedPolicy> open, IEnumerable<NamedPolicy> deleted, ShownGroups groups) => (NamesOf(open), NamesOf(deleted)) switch
     {
@@ -102,9 +101,10 @@ public sealed record Admission
         if (errors.Any)
             return new Admission { Errors = errors.ToErrors() };
         var counted = policy.Document.ExcludeOwner == true ? starters.WithOwnerExcluded() : starters;
+        var facts = policy.UsesFacts ? PolicyTimeZone.Apply(policy.Document, starters.Facts ?? CreationFacts.Unknown) : null;
         var (request, faults) = CreateRequestValidator.Validate(
             PolicyTerms.Apply(policy.Document, draft), caller.Name, defaults, policy.Reference,
-            hasOwnHighlights: policy.Document.Highlights is null, counted);
+            hasOwnHighlights: policy.Document.Highlights is null, counted with { Facts = facts });
         if (request is null)
             return new Admission { Errors = faults };
         if (FormEnforcement.ErrorsIn(policy.Document, request.Context) is { Count: > 0 } invalid)
@@ -118,6 +118,8 @@ public sealed record Admission
         }
 
         request = request with { ExcludesResetAccounts = policy.RestrictsOverrides, ForbidsOverride = policy.Document.AllowOverride == false };
+        if (policy.Document.Form is not null)
+            request = request with { Form = FormFormats.Of(policy.FormFields()) };
         if (policy.Document.RequireInitiator == true
             && InitiatorRequirement.UnmetBy(request, starters, policy.AcceptsAnyInitiator) is { } unmet)
         {

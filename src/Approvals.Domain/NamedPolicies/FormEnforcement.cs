@@ -15,7 +15,7 @@ public static class FormEnforcement
     {
         if (policy is not { EnforceForm: true, Form: { } form })
             return new Dictionary<string, string[]>(StringComparer.Ordinal);
-        var fields = InputSpecReader.Read(new ValidationErrors(), form);
+        var fields = InputSpecReader.ReadForm(new ValidationErrors(), form);
         return InputValidator.ValidateMembers("context", fields, context.Parse(), complete: true);
     }
 }

@@ -27,8 +27,11 @@ public sealed record NamedPolicy(string Name, int Version, PolicyDocument Docume
     /// <summary>True for a version with <c>requireInitiator</c> that was stored before 0.5.0. Any name satisfies it.</summary>
     public bool AcceptsAnyInitiator { get; init; }
 
-    /// <summary>True if the policy names no requesters.</summary>
-    public bool IsForAnyone => requesters.Length == 0;
+    /// <summary>True if the policy is for the people and services that no policy binds.</summary>
+    public bool IsForAnyone => requesters.Length == 0 && !IsForEveryone;
+
+    /// <inheritdoc cref="PolicyDocument.Everyone"/>
+    public bool IsForEveryone => Document.Everyone == true;
 
     /// <summary>True if a request under this policy needs to know who can vote. Every rule with a lookup has a fallback.</summary>
     public bool HasFallback { get; } =
@@ -36,6 +39,12 @@ public sealed record NamedPolicy(string Name, int Version, PolicyDocument Docume
 
     /// <inheritdoc cref="RequestTerms.UsesAlternatives"/>
     public bool UsesAlternatives { get; } = Document.UsesAlternatives();
+
+    /// <summary>
+    /// See <see cref="RequestTerms.UsesFacts"/>. False for a version that was stored before 0.5.0, so that its dates stay unordered and an
+    /// upgrade approves nothing new.
+    /// </summary>
+    public bool UsesFacts { get; init; } = Document.UsesFacts();
 
     public PolicyReference Reference => new(Name, Version);
 
@@ -64,7 +73,7 @@ public sealed record NamedPolicy(string Name, int Version, PolicyDocument Docume
     public ApprovalRequest Terms() => CreateRequestValidator.Read(new ValidationErrors(), PolicyTerms.RequestOf(Document), UpdatedBy, new RequestDefaults());
 
     /// <summary>The fields of the page for new requests.</summary>
-    public IReadOnlyList<InputDefinition> FormFields() => InputSpecReader.Read(new ValidationErrors(), Document.Form ?? []);
+    public IReadOnlyList<InputDefinition> FormFields() => InputSpecReader.ReadForm(new ValidationErrors(), Document.Form ?? []);
 
     /// <summary>The document of an API response. Every stage has a list of rules, because the CLI of version 0.3.0 requires one.</summary>
     public PolicyDocument ToDocument() => Document with

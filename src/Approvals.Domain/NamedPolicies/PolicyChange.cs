@@ -33,6 +33,7 @@ public sealed record PolicyChange(string Name, int PolicyVersion, JournalRow Row
         {
             Source = source,
             RequiresKnownStarter = document?.RequireInitiator == true,
+            UsesFacts = document?.UsesFacts() == true,
         };
         var payload = JsonSerializer.Serialize(content, DomainJson.Compact.AuditPayload);
         var record = JsonSerializer.Serialize(
@@ -63,6 +64,7 @@ public sealed record PolicyChange(string Name, int PolicyVersion, JournalRow Row
             Source = payload.Source,
             IsDeleted = Row.Type == Delete,
             AcceptsAnyInitiator = document.RequireInitiator == true && !payload.RequiresKnownStarter,
+            UsesFacts = payload.UsesFacts,
         };
     }
 

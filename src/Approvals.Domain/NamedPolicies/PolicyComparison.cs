@@ -7,6 +7,9 @@ public static class PolicyComparison
 {
     private static readonly PolicyDocument Empty = new() { Requesters = [] };
 
+    /// <summary>The fields that set who can use a policy, and not what an approval needs.</summary>
+    public static IReadOnlyList<string> RequesterFields { get; } = ["everyone", "requesters"];
+
     /// <summary>The names of the top-level fields that differ, in alphabetical order.</summary>
     /// <param name="current">The policy in force; null if there is none.</param>
     /// <param name="draft">A policy that <see cref="PolicyValidator"/> has accepted.</param>

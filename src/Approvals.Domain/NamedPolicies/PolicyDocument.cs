@@ -34,6 +34,14 @@ public sealed record PolicyDocument : RequestTerms
     /// </summary>
     public IReadOnlyList<string?>? Requesters { get; init; }
 
+    /// <summary>If true, every person can name the policy, even if other policies list them. It binds nobody.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? Everyone { get; init; }
+
+    /// <summary>The IANA time zone of conditions on the time, such as <c>Europe/Berlin</c>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? TimeZone { get; init; }
+
     /// <summary>Whom a token may be for that an approval is exchanged for; null or empty: none.</summary>
     public IReadOnlyList<string?>? Audiences { get; init; }
 

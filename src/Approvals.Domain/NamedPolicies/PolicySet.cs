@@ -32,14 +32,58 @@ public sealed class PolicySet(IEnumerable<NamedPolicy> policies, long changes = 
     /// <inheritdoc cref="NamedPolicy.HasFallback"/>
     public bool HasFallback => byName.Values.Any(policy => policy.HasFallback);
 
+    /// <summary>True if any policy uses facts.</summary>
+    public bool UsesFacts => byName.Values.Any(policy => policy.UsesFacts);
+
     /// <summary>
-    /// True if the caller asks only under policies that name them. A caller whose groups were left out may be in each of them, and must not be freer than
-    /// those whose groups are known.
+    /// True if the caller cannot choose their own rules. A caller whose token omits the groups may be in any group, and must not have more
+    /// freedom than a known member.
     /// </summary>
     public bool IsBound(Caller caller) => byName.Values.Any(policy => policy.Binds(caller)) || caller.ShownGroups == ShownGroups.LeftOut && NamesGroups;
 
     /// <summary>The policies under which the caller may ask.</summary>
-    public IEnumerable<NamedPolicy> For(Caller caller) => IsBound(caller) ? InForce.Where(policy => policy.Binds(caller)) : InForce.Where(policy => policy.IsForAnyone);
+    public IEnumerable<NamedPolicy> For(Caller caller)
+    {
+        var isBound = IsBound(caller);
+        return InForce.Where(policy =>
+            policy.Binds(caller) || (policy.IsForEveryone && caller.Self.IsUser) || (policy.IsForAnyone && !isBound));
+    }
+
+    /// <summary>The policy of a request that names none; null unless exactly one policy lists the caller.</summary>
+    public NamedPolicy? DefaultFor(Caller caller) =>
+        InForce.Where(policy => policy.Binds(caller)).Take(2).ToList() is [var only] ? only : null;
+
+    /// <summary>Explains why the caller cannot use a policy, without revealing whether the policy exists.</summary>
+    /// <returns>Null if the caller can use the policy.</returns>
+    public string? WhyUnavailable(string name, Caller caller)
+    {
+        if (For(caller).Any(policy => policy.Name == name))
+            return null;
+        // A name with a look-alike letter would be shown like the name that was meant.
+        if (!PolicyValidator.IsName(name))
+        {
+            return "The policy name is invalid. "
+                + $"Use 1 to {PolicyValidator.MaxName} lowercase letters, digits, periods, underscores, or hyphens.";
+        }
+
+        var reason = RestrictionOf(caller) ?? "A policy can limit who can request.";
+        return $"Policy {name} does not exist or is not available to you. {reason} Check the name, or ask an operator for access.";
+    }
+
+    /// <summary>Explains which policies a bound caller can use, and why.</summary>
+    /// <returns>Null if the caller is not bound.</returns>
+    public string? RestrictionOf(Caller caller)
+    {
+        if (!IsBound(caller))
+            return null;
+        var listing = All.Where(policy => policy.Binds(caller))
+            .Select(policy => policy.IsDeleted ? $"{policy.Name} (deleted)" : policy.Name)
+            .Order(StringComparer.Ordinal)
+            .ToList();
+        var cause = listing.Count == 0 ? "Your token omits your groups" : $"You are listed as a requester in {string.Join(", ", listing)}";
+        var usable = caller.Self.IsUser ? "list you or are open to everyone" : "list you";
+        return $"{cause}, so you can use only policies that {usable}.";
+    }
 
     /// <summary>The policy that names the caller most exactly as a requester; null if none does, or if two do so equally.</summary>
     public NamedPolicy? MostExactFor(Caller caller)

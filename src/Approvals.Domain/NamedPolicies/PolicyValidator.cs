@@ -41,11 +41,12 @@ public static class PolicyValidator
         var errors = new ValidationErrors();
         TextRules.Lines(errors, "description", draft.Description, TextRules.MaxRemark);
         ConditionSpecReader.Check(errors, draft);
+        PolicyTimeZone.Check(errors, draft);
         var requesters = Requesters(errors, draft.Requesters ?? []);
         CheckAudiences(errors, draft.Audiences ?? []);
         CheckRedeemCauses(errors, draft.RedeemCauses);
         ExampleSpecReader.Check(errors, draft.Examples ?? []);
-        InputSpecReader.Read(errors, draft.Form ?? [], "form");
+        InputSpecReader.ReadForm(errors, draft.Form ?? []);
         errors.Add(
             "enforceForm", "Add a form with at least one field, or remove enforceForm.",
             when: draft is { EnforceForm: true, Form: null or [] });
@@ -67,6 +68,7 @@ public static class PolicyValidator
                 UpdatedBy = null,
                 Warnings = null,
                 Requesters = requesters,
+                Everyone = TrueOrOmitted(draft.Everyone),
                 AutoReject = draft.AutoReject is { Count: > 0 } ? draft.AutoReject : null,
                 Examples = ExampleSpecReader.Stored(draft.Examples),
                 RedeemCauses = draft.RedeemCauses?.Distinct(StringComparer.Ordinal).ToList(),
@@ -100,11 +102,12 @@ public static class PolicyValidator
 
         // Two fallbacks can name the same person, because few requests need both.
         var certain = request.Stages.Select(stage => stage.WithEachRule(rule => rule.Fallback is null ? rule : new Rule([], rule.Min)))
-            .Select(StageTrials.CertainPartOf).OfType<Stage>().ToList();
-        foreach (var stage in certain)
+            .Select(StageTrials.CertainPartOf).Index().Where(entry => entry.Item is not null).ToList();
+        foreach (var (index, _) in certain)
         {
-            var together = certain.FindAll(other => other.When is null || ReferenceEquals(other, stage));
-            CreateRequestValidator.CheckReachable(errors, draft, request with { Stages = together });
+            var together = certain.FindAll(other => other.Item!.When is null || other.Index == index);
+            var trial = request with { Stages = together.ConvertAll(entry => entry.Item!) };
+            QuorumCheck.Check(errors, draft, trial, together.Select(entry => entry.Index));
         }
     }
 

@@ -12,6 +12,8 @@ public static class PolicyWeakening
     private static bool IsAsStrict(string field, PolicyDocument before, PolicyDocument after) => field switch
     {
         "description" or "examples" or "remindBeforeMs" => true,
+        // Without requesters, removing the field opens the policy to unbound services.
+        "everyone" => after is { Everyone: not true, Requesters.Count: > 0 },
         "approvers" => AsksNobodyElse(before.Approvers, after.Approvers),
         "requireMinApprovers" => (after.RequireMinApprovers ?? 1) >= (before.RequireMinApprovers ?? 1),
         "requireMinRejections" => (after.RequireMinRejections ?? 1) <= (before.RequireMinRejections ?? 1),

@@ -1,4 +1,5 @@
 using Approvals.Common.Text;
+using Approvals.Domain.Conditions;
 using Approvals.Domain.Creation;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
@@ -16,15 +17,25 @@ public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset Crea
 
     /// <summary>The fields whose effect follows from a request alone. Other fields depend on what people would have done.</summary>
     private static readonly string[] Simulated =
-        ["approvers", "requireMinApprovers", "stages", "autoApprove", "autoReject", "requireInitiator", "enforceForm", "examples"];
+    [
+        "approvers", "requireMinApprovers", "stages", "autoApprove", "autoReject", "requireInitiator", "enforceForm", "examples",
+        "timeZone",
+    ];
 
     /// <summary>
     /// The changed fields whose effect a replay does not fully simulate. <see cref="PolicyComparison.ChangedFields"/> names all of them.
     /// </summary>
     /// <param name="current">The policy in force; null if there is none.</param>
     /// <param name="draft">A policy that <see cref="PolicyValidator"/> has accepted.</param>
-    public static IReadOnlyList<string> NotSimulatedChanges(PolicyDocument? current, PolicyDocument draft) =>
-        [.. PolicyComparison.ChangedFields(current, draft).Except(Simulated, StringComparer.Ordinal)];
+    public static IReadOnlyList<string> NotSimulatedChanges(PolicyDocument? current, PolicyDocument draft)
+    {
+        List<string> fields = [.. PolicyComparison.ChangedFields(current, draft).Except(Simulated, StringComparer.Ordinal)];
+        // A request records membership only for the groups that its policy asked about.
+        var recorded = (current?.GroupConditions() ?? []).SelectMany(FactOperands.PrincipalsIn);
+        if (draft.GroupConditions().SelectMany(FactOperands.PrincipalsIn).Except(recorded).Any())
+            fields.Add(FactPointers.InitiatorGroups);
+        return fields;
+    }
 
     /// <summary>Validates and routes the request again, as a create under the draft would. Votes and allowances are not replayed.</summary>
     /// <param name="past">A request that was made under a named policy and was not erased.</param>
@@ -45,6 +56,7 @@ public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset Crea
         {
             VerifiedInitiator = original.Workload?.HasVerifiedInitiator == true ? original.Initiator : null,
             Matches = original.StarterMatches,
+            Facts = PolicyTimeZone.Apply(draft, CreationFacts.RecordedIn(past)),
             Approvers = draft.UsesAlternatives() ? KnownApprovers.RecordedIn(original) : null,
         };
         var (request, errors) = CreateRequestValidator.Validate(

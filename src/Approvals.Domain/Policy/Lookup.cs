@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Approvals.Domain.Conditions;
+using Approvals.Domain.Json;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Domain.Policy;
@@ -53,13 +54,13 @@ public sealed record Lookup(string Text)
         return new Lookup($"{prefix}{{{written.Pointer}}}{suffix}");
     }
 
-    /// <returns>Null if this is not a group, or if the context has no string that gives a name with the same prefix and suffix.</returns>
+    /// <returns>Null if this is not a group, or if the context has no value that gives a name with the same prefix and suffix.</returns>
     public Principal? GroupIn(JsonElement context)
     {
-        if (Pointer is not { } pointer || JsonPointer.Find(context, pointer) is not { ValueKind: JsonValueKind.String } value)
+        if (Pointer is not { } pointer || TextOf(JsonPointer.Find(context, pointer)) is not { } value)
             return null;
         // A value that starts with a combining mark would change the last letter of the prefix.
-        return Principal.TryParse(Prefix + value.GetString() + Suffix, out var group) && ValueIn(group) is not null ? group : null;
+        return Principal.TryParse(Prefix + value + Suffix, out var group) && ValueIn(group) is not null ? group : null;
     }
 
     /// <summary>The part of a group's name that came from the context; null if the name does not have this lookup's form.</summary>
@@ -70,10 +71,25 @@ public sealed record Lookup(string Text)
             ? group.Text[Prefix.Length..^Suffix.Length]
             : null;
 
+    /// <summary>The fixed start of the group's name, without <c>group:</c>; null unless this is a group.</summary>
+    public string? GroupPrefix() => Pointer is null ? null : Prefix[GroupKind.Length..];
+
     /// <summary>The lookup as part of a sentence.</summary>
     public string Describe() => this == Manager ? "the requester's manager"
         : this == Owner ? "the agent's owner"
         : $"the group {Text[GroupKind.Length..]}";
+
+    /// <returns>Null unless the value is a string or an integer.</returns>
+    private static string? TextOf(JsonElement? value)
+    {
+        if (value is { ValueKind: JsonValueKind.String } text)
+            return text.GetString();
+        if (value is not { ValueKind: JsonValueKind.Number } number || !double.IsFinite(number.GetDouble()))
+            return null;
+        // Contexts with the same hash must find the same group, so 42.0 is 42.
+        var digits = JsonElement.Parse(CanonicalJson.Write(number)).GetRawText();
+        return digits.TrimStart('-').All(char.IsAsciiDigit) ? digits : null;
+    }
 
     private bool Is(string? text) => Text.Equals(text, StringComparison.OrdinalIgnoreCase);
 }

@@ -1,6 +1,7 @@
 using System.Collections.ObjectModel;
 using System.Text.Json.Serialization;
 using Approvals.Domain.Conditions;
+using Approvals.Domain.Context;
 using Approvals.Domain.Highlights;
 using Approvals.Domain.Inputs;
 using Approvals.Domain.Json;
@@ -71,6 +72,10 @@ public sealed record ApprovalRequest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Workload? Workload { get; init; }
 
+    /// <summary>The facts that the conditions saw. Null if no condition uses facts, and after an erasure.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public CreationFacts? Facts { get; init; }
+
     /// <summary>The named policy that set the rules; null if the requester chose them.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public PolicyReference? Policy { get; init; }
@@ -94,6 +99,10 @@ public sealed record ApprovalRequest
     /// <summary>True if the named policy chose the highlights. A requester's own highlights never stand in for the other values.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasPolicyHighlights { get; init; }
+
+    /// <summary>The labels and formats of the policy's form; null if it has none. They affect only how the context is shown.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<FieldFormat>? Form { get; init; }
 
     /// <summary>The address of the run that asks, with http or https. Null: none was given.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -193,6 +202,10 @@ public sealed record ApprovalRequest
     /// <summary>True if a condition reads a claim, including the condition of a stage that does not apply.</summary>
     [JsonIgnore]
     public bool UsesClaims => Conditions().Any(condition => condition.UsesClaims());
+
+    /// <inheritdoc cref="Condition.UsesFacts"/>
+    [JsonIgnore]
+    public bool UsesFacts => Facts is not null;
 
     /// <summary>True if version 0.3.0 could give <see cref="AutoApprove"/> another result when it hosts the approval.</summary>
     public bool HasStricterAutoApproval() =>

@@ -20,6 +20,13 @@ public static class EnumParser
         ("string", Inputs.InputType.Text), ("number", Inputs.InputType.Number),
         ("boolean", Inputs.InputType.Boolean), ("choice", Inputs.InputType.Choice));
 
+    /// <summary>The types of form fields by their JSON names.</summary>
+    public static IReadOnlyDictionary<string, Inputs.InputType> FieldTypes { get; } = Words(
+    [
+        .. InputTypes.Select(type => (type.Key, type.Value)),
+        ("money", Inputs.InputType.Money), ("date", Inputs.InputType.Date), ("link", Inputs.InputType.Link),
+    ]);
+
     /// <summary>The kinds of highlights by their JSON names.</summary>
     public static IReadOnlyDictionary<string, Highlights.HighlightKind> HighlightKinds { get; } = Words(
         Enum.GetValues<Highlights.HighlightKind>().Select(kind => (kind.ToString().ToLowerInvariant(), kind)).ToArray());

@@ -1,4 +1,5 @@
 using System.ComponentModel.DataAnnotations;
+using System.Text.Json.Serialization;
 
 namespace Approvals.Domain.Requests;
 
@@ -17,4 +18,11 @@ public sealed record InputSpec([property: Required] string? Name)
 
     /// <summary>As people would type it, whatever the type of the value is.</summary>
     public string? Default { get; init; }
+
+    /// <summary>The currency of a money field, such as <c>EUR</c>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Currency { get; init; }
+
+    /// <summary>True for a type that version 0.4.0 would read as a string.</summary>
+    public bool UsesFormats() => Type is "money" or "date" or "link" || Currency is not null;
 }

@@ -65,6 +65,17 @@ public abstract record RequestTerms
     /// <summary>True if a condition reads a claim, which older versions cannot evaluate.</summary>
     public bool UsesClaims() => Conditions().Any(condition => condition.UsesClaims());
 
+    /// <inheritdoc cref="Condition.UsesFacts"/>
+    public bool UsesFacts() => this is not { AutoApprove: null, AutoReject: null, Stages: null }
+        && Conditions().Any(condition => condition.UsesFacts());
+
+    /// <summary>True if a condition reads a fact that requires a time zone.</summary>
+    public bool UsesLocalTime() => Conditions().SelectMany(condition => condition.Nodes()).Any(node => FactPointers.IsTime(node.Fact));
+
+    /// <summary>The comparisons that read the initiator's groups.</summary>
+    public IEnumerable<Condition> GroupConditions() =>
+        Conditions().SelectMany(condition => condition.Nodes()).Where(node => node.Fact == FactPointers.InitiatorGroups);
+
     /// <summary>The conditions of automatic decisions and stages.</summary>
     public IEnumerable<Condition> Conditions() => (AutoReject ?? []).Select(rule => rule?.When)
         .Concat((Stages ?? []).Select(stage => stage?.When))

@@ -17,7 +17,7 @@ public sealed record AutomaticDecision(Outcome Outcome, string? Reason)
     /// <returns>Null if the request has no <c>autoApprove</c> condition.</returns>
     internal static ConditionEvaluation? AutoApprovalOf(ApprovalRequest request) => request.AutoApprove is { } condition
         ? request.EvaluatedAutoApproval?.ResultFor(condition, request.Context, request.Workload?.Claims)
-            ?? ConditionEvaluator.For(request.Context, request.Workload, new MatchBudget()).Evaluate(condition)
+            ?? ConditionEvaluator.For(request.Context, request.Workload, request.Facts, new MatchBudget()).Evaluate(condition)
         : null;
 
     /// <returns>The rejection by the first matching rule; null if no rule matches.</returns>

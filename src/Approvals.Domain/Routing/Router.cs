@@ -4,7 +4,7 @@ using Approvals.Domain.Requests;
 
 namespace Approvals.Domain.Routing;
 
-/// <summary>Evaluates a new request's conditions against its context and claims, within one <see cref="MatchBudget"/>.</summary>
+/// <summary>Evaluates a new request's conditions against its context, claims and facts, within one <see cref="MatchBudget"/>.</summary>
 internal static class Router
 {
     /// <returns>The request with only the stages that apply, and with the results in <see cref="ApprovalRequest.Routing"/>.</returns>
@@ -15,13 +15,13 @@ internal static class Router
         if (routed.AutoApprove is not { } condition)
             return routed;
         // This condition comes last, so that its patterns cannot use up the budget of the rejection rules.
-        var evaluator = ConditionEvaluator.For(routed.Context, routed.Workload, patterns);
+        var evaluator = ConditionEvaluator.For(routed.Context, routed.Workload, routed.Facts, patterns);
         var result = evaluator.Evaluate(condition);
         var evaluated = new EvaluatedCondition(condition, routed.Context, routed.Workload?.Claims, result)
         {
             DependsOnMask = evaluator.HasMetMask
                 && !result.Held
-                && ConditionEvaluator.AsSent(routed.Context, routed.Workload, patterns).Evaluate(condition).Held,
+                && ConditionEvaluator.AsSent(routed.Context, routed.Workload, routed.Facts, patterns).Evaluate(condition).Held,
         };
         return routed with { EvaluatedAutoApproval = evaluated };
     }
@@ -30,7 +30,7 @@ internal static class Router
     {
         if (request.AutoReject is null && request.Stages.All(stage => stage.When is null && stage.Rules.All(rule => rule.When is null)))
             return request;
-        var evaluator = ConditionEvaluator.For(request.Context, request.Workload, patterns);
+        var evaluator = ConditionEvaluator.For(request.Context, request.Workload, request.Facts, patterns);
         ConditionEvaluator? asSent = null;
         List<ConditionEvaluation> rejections = [.. (request.AutoReject ?? []).Select(rule => EvaluateRejection(rule.When))];
         var router = new StageRouter(evaluator);
@@ -49,7 +49,7 @@ internal static class Router
             var result = evaluator.Evaluate(when);
             if (!result.Unknown || !(request.Workload?.OutsiderEvent is not null || evaluator.HasMetMask))
                 return result;
-            asSent ??= ConditionEvaluator.AsSent(request.Context, request.Workload, patterns);
+            asSent ??= ConditionEvaluator.AsSent(request.Context, request.Workload, request.Facts, patterns);
             return asSent.Evaluate(when) is { Held: true } match ? WithMasksOf(result, match) : result;
         }
     }

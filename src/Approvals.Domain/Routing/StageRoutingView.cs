@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Approvals.Domain.Conditions;
-using Approvals.Domain.Json;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Requests;
 
@@ -29,10 +28,9 @@ public sealed record StageRoutingView(int Index, string? Name, bool Applies, str
         if (request.Routing is not { } routing || routing is { Stages.Count: 0, Rules: null, Sources: null })
             return null;
         var context = request.Context.Parse();
-        var claims = request.Workload?.Claims;
         var skipped = SkippedStageView.Of(request, causeOf).ToDictionary(stage => stage.Index);
         var views = routing.Stages.ToDictionary(stage => stage.Index, stage => new StageRoutingView(
-            stage.Index, stage.Name, stage.Applies, Explain(stage, context, claims, skipped.GetValueOrDefault(stage.Index))));
+            stage.Index, stage.Name, stage.Applies, Explain(stage, context, request, skipped.GetValueOrDefault(stage.Index))));
         foreach (var (index, stage) in request.PolicyPositions().Zip(request.Stages))
         {
             if (ApproverNotes.Of(request, index, context).ToList() is not { Count: > 0 } notes)
@@ -44,11 +42,11 @@ public sealed record StageRoutingView(int Index, string? Name, bool Applies, str
         return [.. views.Values.OrderBy(view => view.Index)];
     }
 
-    private static string Explain(StageCondition stage, JsonElement context, RawJson? claims, SkippedStageView? skipped)
+    private static string Explain(StageCondition stage, JsonElement context, ApprovalRequest request, SkippedStageView? skipped)
     {
         var because = stage.Result.Findings.Count == 0
             ? ""
-            : " because " + ConditionExplanation.Of(stage.When, stage.Result, context, claims);
+            : " because " + ConditionExplanation.Of(stage.When, stage.Result, context, request.Workload?.Claims, request.Form);
         if (skipped is not null)
             return because.Length == 0 ? skipped.Explanation : $"{skipped.Explanation} The stage applied{because}.";
         return $"{SkippedStageView.SubjectOf(stage.Index, stage.Name)} is {(stage.Applies ? "required" : "not required")}{because}.";

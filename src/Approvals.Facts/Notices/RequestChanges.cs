@@ -80,8 +80,9 @@ public sealed class RequestChanges
     {
         var context = masked.Context.Parse();
         var texts = new Dictionary<string, (string Name, string? Text)>(StringComparer.Ordinal);
+        var form = new FormLabels(masked.Form);
         foreach (var fact in RequestFacts.OfMasked(masked with { Highlights = null }, cancellationToken).Artifacts)
-            texts[fact.Pointer] = (NameOf(fact.Artifact, context), ArtifactText.Of(fact.Artifact));
+            texts[fact.Pointer] = (form.At(fact.Pointer)?.Label ?? NameOf(fact.Artifact, context), ArtifactText.Of(fact.Artifact));
         if (CheckoutReport.Read(context.Member(CheckoutReport.Member)) is { } checkout)
             texts["/" + CheckoutReport.Member] = ("checkout", checkout.Describe(requester: null));
         return texts;
@@ -113,11 +114,13 @@ public sealed class RequestChanges
     private static string ChangeOf(Fact fact)
     {
         var name = NoticeText.Line(fact.Name, LongestValue);
-        return ValueOf(fact.Before) == ValueOf(fact.Now) ? name : $"{name} from {ValueOf(fact.Before)} to {ValueOf(fact.Now)}";
+        var before = ValueOf(fact.FieldBefore, fact.Before);
+        var now = ValueOf(fact.Field, fact.Now);
+        return before == now ? name : $"{name} from {before} to {now}";
     }
 
-    private static string ValueOf(JsonElement? value) =>
-        value is { } present ? NoticeText.Line(FactText.Of(present, isOneLine: true).Text, LongestValue) : "nothing";
+    private static string ValueOf(FieldFormat? field, JsonElement? value) =>
+        value is { } present ? NoticeText.Line(FieldFormat.TextOf(field, present, isOneLine: true).Text, LongestValue) : "nothing";
 
     private sealed record ChangedText(string Pointer, string Name, string? Before, string? Now);
 }

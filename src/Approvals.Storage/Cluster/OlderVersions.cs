@@ -31,6 +31,7 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time, ILo
         [NewFeature.Alternatives] = new(database, time, log, since: 47),
         [NewFeature.Logins] = new(database, time, log, since: 48),
         [NewFeature.SilentStages] = new(database, time, log, since: 49),
+        [NewFeature.Facts] = new(database, time, log, since: 50),
     };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)

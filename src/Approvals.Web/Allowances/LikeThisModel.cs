@@ -16,9 +16,17 @@ internal sealed record LikeThisModel(IReadOnlyList<(string Name, FactText Value)
         var request = new SecretMasker(cancellationToken).Mask(stored);
         var context = request.Context.Parse();
         var pointers = request.Allowance!.SameAs.Union(CallTarget.PointersOf(request, context), StringComparer.Ordinal).ToList();
-        return new LikeThisModel(
-            [.. pointers.Select(pointer => (NameOf(pointer), Value: JsonPointer.Find(context, pointer))).Where(one => one.Value is not null).Select(one => (one.Item1, FactText.Of(one.Value!.Value, isOneLine: true)))],
-            [.. ContextFacts.Of(request.Context).All.Where(fact => !pointers.Exists(pointer => fact.Pointer == pointer || fact.Pointer.StartsWith(pointer + "/", StringComparison.Ordinal))).Select(fact => fact.Name)]);
+        var form = new FormLabels(request.Form);
+        var same = new List<(string, FactText)>();
+        foreach (var pointer in pointers)
+        {
+            if (JsonPointer.Find(context, pointer) is { } value)
+                same.Add((form.NameOf(pointer, NameOf(pointer)), FieldFormat.TextOf(form.At(pointer), value, isOneLine: true)));
+        }
+
+        var free = ContextFacts.Of(request.Context).WithForm(request.Form).All.Where(fact =>
+            !pointers.Exists(pointer => fact.Pointer == pointer || fact.Pointer.StartsWith(pointer + "/", StringComparison.Ordinal)));
+        return new LikeThisModel(same, [.. free.Select(fact => fact.Name)]);
     }
 
     private static string NameOf(string pointer)

@@ -17,8 +17,11 @@ public sealed record DetailRow(Fact Fact, string Name, DetailValue? Now, DetailV
         var name = group.NameOf(fact);
         if (name.Length > LongestName)
             name = string.Concat(name.AsSpan(0, LongestName / 2), "…", name.AsSpan(name.Length - LongestName / 2));
-        return new DetailRow(fact, name, ValueOf(fact.Now, fact.Name, ref bytes), ValueOf(fact.IsChanged ? fact.Before : null, fact.Name, ref bytes));
+        var now = ValueOf(fact.Field, fact.Now, fact.Name, ref bytes);
+        var before = ValueOf(fact.FieldBefore, fact.IsChanged ? fact.Before : null, fact.Name, ref bytes);
+        return new DetailRow(fact, name, now, before);
     }
 
-    private static DetailValue? ValueOf(JsonElement? value, string name, ref int bytes) => value is { } there ? DetailValue.Of(there, name, ref bytes) : null;
+    private static DetailValue? ValueOf(FieldFormat? field, JsonElement? value, string name, ref int bytes) =>
+        value is { } there ? DetailValue.Of(field, there, name, ref bytes) : null;
 }

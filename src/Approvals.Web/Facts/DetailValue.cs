@@ -25,19 +25,19 @@ public sealed record DetailValue(string Text, int Length, string? Label, bool Is
 
     /// <param name="name">The name of the member that has the value.</param>
     /// <param name="bytes">How many bytes of HTML all values may still take together.</param>
-    public static DetailValue Of(JsonElement value, string name, ref int bytes)
+    public static DetailValue Of(FieldFormat? field, JsonElement value, string name, ref int bytes)
     {
-        var (text, label, isLaidOut) = TextOf(value, name);
+        var (text, label, isLaidOut) = TextOf(field, value, name);
         var shown = text[..HtmlSize.Start(text, MostCharacters, MostLines, Math.Clamp(bytes, FewestBytes, MostBytes))];
         bytes -= HtmlSize.CostOf(shown);
         return new DetailValue(shown, text.Length, label, isLaidOut);
     }
 
-    private static (string Text, string? Label, bool IsLaidOut) TextOf(JsonElement value, string name)
+    private static (string Text, string? Label, bool IsLaidOut) TextOf(FieldFormat? field, JsonElement value, string name)
     {
         if (value.ValueKind == JsonValueKind.Number)
-            return (ValueText.Number(value.GetRawText(), name), null, false);
-        var (text, label) = FactText.Of(value);
+            return (field?.Format(value) ?? ValueFormats.Number(value.GetRawText(), name), null, false);
+        var (text, label) = FieldFormat.TextOf(field, value);
         if (EmbeddedJson.Open(value) is not { } json || text.Length <= LongestInLine && value.ValueKind != JsonValueKind.String)
             return (text, label, false);
         return (EmbeddedJson.LayOut(json), value.ValueKind == JsonValueKind.String ? "JSON in a string" : label, true);

@@ -22,7 +22,8 @@ internal static class FactRows
         var rows = new List<FactRow>();
         foreach (var fact in facts)
         {
-            var (now, before) = (TextOf(fact.Now), fact.IsChanged ? TextOf(fact.Before) : null);
+            var now = TextOf(fact.Field, fact.Now);
+            var before = fact.IsChanged ? TextOf(fact.FieldBefore, fact.Before) : null;
             var difference = fact.Change == FactChange.Changed ? TextDifference.Between(fact.Now!.Value, fact.Before!.Value) : null;
             rows.Add(new FactRow(fact, Shown(fact.Name)) { Now = Shown(now, ref bytes, word), Before = Shown(before, ref bytes, null), Difference = difference });
         }
@@ -30,7 +31,7 @@ internal static class FactRows
         return rows;
     }
 
-    private static FactText? TextOf(JsonElement? value) => value is { } there ? FactText.Of(there) : null;
+    private static FactText? TextOf(FieldFormat? field, JsonElement? value) => value is { } there ? FieldFormat.TextOf(field, there) : null;
 
     /// <summary>Cuts a long name in its middle, because the names of neighbours often differ only at their ends.</summary>
     private static ShownText Shown(string name)

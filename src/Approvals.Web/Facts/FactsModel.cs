@@ -62,7 +62,7 @@ public sealed record FactsModel
         ShowsChanges = facts.Highlights.Count == 0 && Comparison == Comparison.Changed && Changed.Count is > 0 and <= MostInBrief;
         Brief = facts.Highlights.Count > 0 || ShowsChanges ? facts.Highlights : [.. facts.Values.Take(MostInBrief).Select(BriefItem.Of)];
         Former = Comparison == Comparison.Changed && masked.Request.Highlights is { Count: > 0 } highlights
-            ? [.. Brief.Zip(HighlightReader.Read(highlights, maskedEarlier!.Request.Context, cancellationToken), FormerOf)]
+            ? [.. Brief.Zip(HighlightReader.Read(maskedEarlier!.Request with { Highlights = highlights }, cancellationToken), FormerOf)]
             : new BriefValue?[Brief.Count];
         var withFormer = new PointerSet(Brief.Where((_, number) => Former[number] is not null).SelectMany(item => item.Pointers));
         ChangedBelow = [.. Changed.Where(fact => !withFormer.Covers(fact.Pointer))];

@@ -23,17 +23,18 @@ public sealed record RowSummary(string? Warning, string? Fact)
         if (request.Context.Text.Length > LongestContext)
             return OfLongContext(request, cancellationToken);
         var facts = RequestFacts.Of(request, cancellationToken);
+        var amountsFirst = facts.Values.OrderBy(fact => fact.Field?.Currency is null);
         var candidates = facts.Highlights.Select(Text)
             .Concat(facts.Artifacts.Select(found => Text(found.Artifact)))
-            .Concat(facts.Highlights.Count > 0 ? [] : facts.Values.Select(BriefItem.Of).Select(Text))
+            .Concat(facts.Highlights.Count > 0 ? [] : amountsFirst.Select(BriefItem.Of).Select(Text))
             .Where(fact => fact is not null && !request.Title.Contains(fact, StringComparison.Ordinal));
         return new RowSummary(RequestWarnings.Of(request, facts), FirstShort(candidates));
     }
 
     private static RowSummary OfLongContext(ApprovalRequest request, CancellationToken cancellationToken)
     {
-        var highlights = request.Highlights is { Count: > 0 } chosen
-            ? HighlightReader.Read(chosen, new SecretMasker(cancellationToken).Mask(request).Context, cancellationToken)
+        var highlights = request.Highlights is { Count: > 0 }
+            ? HighlightReader.Read(new SecretMasker(cancellationToken).Mask(request), cancellationToken)
             : [];
         return new RowSummary(RequestWarnings.Of(request, cancellationToken), FirstShort(highlights.Select(Text)));
     }

@@ -24,7 +24,7 @@ public sealed record PolicyDifference(string Field, Sentence Now, Sentence? Befo
             .Where(field => !JsonElement.DeepEquals(ValueOf(now, field), ValueOf(old, field)))
             .Select(field => field == "examples" ? OfExamples(before.Document.Examples ?? [], after.Document.Examples ?? []) : Between(
                 field, WithFullNames(old, field, names), WithFullNames(now, field, names),
-                PolicyText.Field(field, oldTerms), PolicyText.Field(field, terms)))];
+                PolicyText.Field(field, before, oldTerms), PolicyText.Field(field, after, terms)))];
     }
 
     public static PolicyDifference OfSources(NamedPolicy before, NamedPolicy after) =>
@@ -33,14 +33,15 @@ public sealed record PolicyDifference(string Field, Sentence Now, Sentence? Befo
     /// <summary>Names the examples, because their contexts can be long. The page of each version shows them in full.</summary>
     private static PolicyDifference OfExamples(IReadOnlyList<ExampleSpec?> before, IReadOnlyList<ExampleSpec?> after)
     {
-        var added = Only(after, before).Select(example => $"{PolicyText.Example(example)} added");
-        var removed = Only(before, after).Select(example => $"{PolicyText.Example(example)} removed");
+        var added = Only(after, before).Select(example => $"{ExampleText.Summary(example)} added");
+        var removed = Only(before, after).Select(example => $"{ExampleText.Summary(example)} removed");
         return new PolicyDifference("examples", Sentence.Plain(string.Join('\n', added.Concat(removed).DefaultIfEmpty("reordered"))), null);
 
         static IEnumerable<ExampleSpec?> Only(IReadOnlyList<ExampleSpec?> these, IReadOnlyList<ExampleSpec?> others) =>
             these.ExceptBy(others.Select(KeyOf), KeyOf);
 
-        static object KeyOf(ExampleSpec? example) => (PolicyText.Example(example), example?.Context, example?.Claims);
+        static object KeyOf(ExampleSpec? example) =>
+            (ExampleText.Summary(example), string.Join('\n', ExampleText.Details(example)), example?.Context, example?.Claims);
     }
 
     private static Principal? UserOf(string? text) => Principal.TryParse(text, out var name) && name.IsUser ? name : null;

@@ -6,6 +6,7 @@ internal static class PolicyFieldLabel
     /// <param name="field">The field's name in JSON. A field without a label of its own gets that name, split into words.</param>
     public static string Of(string field) => field switch
     {
+        "everyone" => "Everyone can request",
         "requireMinApprovers" => "Required approvals",
         "requireMinRejections" => "Required rejections",
         "timeoutMs" => "Time to decide",

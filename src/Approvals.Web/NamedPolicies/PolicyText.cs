@@ -4,7 +4,6 @@ using Approvals.Domain.Conditions;
 using Approvals.Domain.Highlights;
 using Approvals.Domain.Inputs;
 using Approvals.Domain.NamedPolicies;
-using Approvals.Domain.NamedPolicies.Examples;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -18,33 +17,51 @@ internal static class PolicyText
     /// <summary>Who decides, and what happens at the deadline.</summary>
     public static Sentence Requirement(ApprovalRequest terms) => Sentence.Of($"Requires approval from {Stages(terms)}. {Deadline(terms)}");
 
-    /// <summary>The approvers of every stage, without the conditions.</summary>
-    public static Sentence Outline(ApprovalRequest terms) => Sentence.Join(
-        ", then ", terms.Stages.Select(stage => Sentence.Of($"{Rules(stage)}{(stage.When is null ? "" : " for some requests")}")));
+    /// <summary>The approvers of every stage, without the stages' conditions and the fallbacks.</summary>
+    public static Sentence Outline(ApprovalRequest terms) => Sentence.Join(", then ", terms.Stages
+        .Select(stage => stage.WithEachRule(rule => rule with { Fallback = null }))
+        .Select(stage => Sentence.Of($"{Rules(stage)}{(stage.When is null ? "" : " for some requests")}")));
 
     public static Sentence Stage(Stage stage) => Sentence.Of(
         $"{Rules(stage)}{Options(stage)}{(stage.When is { } when ? " if " + ConditionText.Of(when) : "")}");
 
-    /// <summary>The bound requesters. A pattern stays as it was written.</summary>
-    public static Sentence Requesters(NamedPolicy policy) => Sentence.List((policy.Document.Requesters ?? []).Select(requester =>
-        PrincipalOf(requester) is { } principal ? Sentence.Of($"{principal}") : Sentence.Plain(requester)));
+    /// <summary>Who can request, in a few words.</summary>
+    public static Sentence RequesterOutline(NamedPolicy policy)
+    {
+        var listed = Requesters(policy);
+        if (policy.IsForEveryone)
+            return Sentence.Join(", and ", [Sentence.Plain("Everyone"), listed]);
+        return listed.IsEmpty ? Sentence.Plain("Anyone who isn't listed in a policy") : listed;
+    }
+
+    /// <summary>Who can request, and what listing a requester does.</summary>
+    public static Sentence WhoCanRequest(NamedPolicy policy)
+    {
+        const string Everyone = "Everyone with the requester role";
+        const string Binding = "A listed requester can use only the policies that list it and, if it's a person, policies for everyone.";
+        var listed = Requesters(policy);
+        return (policy.IsForEveryone, listed.IsEmpty) switch
+        {
+            (true, true) => Sentence.Of($"{Everyone}. Services and agents can't use this policy."),
+            (true, false) => Sentence.Of($"{Everyone}, except unlisted services and agents. The policy lists {listed}. {Binding}"),
+            (false, true) => Sentence.Of($"{RequesterOutline(policy)}."),
+            (false, false) => Sentence.Of($"Only {listed}. {Binding}"),
+        };
+    }
 
     /// <summary>The approvers and requesters that a policy names.</summary>
     public static IEnumerable<Principal> PrincipalsIn(NamedPolicy policy) =>
         policy.Terms().Listed().Concat((policy.Document.Requesters ?? []).Select(PrincipalOf).OfType<Principal>());
 
-    /// <summary>Everything but the stages and highlights, by topic. Topics about which the policy says nothing are omitted.</summary>
+    /// <summary>Everything but the requesters, stages, highlights and examples, by topic. Empty topics are omitted.</summary>
     public static IEnumerable<(string Topic, List<Sentence> Sentences)> Topics(NamedPolicy policy, ApprovalRequest terms)
     {
-        var requesters = policy.IsForAnyone
-            ? Sentence.Plain("Anyone without their own policy.")
-            : Sentence.Of($"Only {Requesters(policy)}. A requester listed here can use only the policies that list it.");
         (string Topic, List<Sentence> Sentences)[] topics =
         [
-            ("Who can request", [requesters]),
             ("Time to decide", [Sentence.Plain(Deadline(terms))]),
             ("Escalation", [.. Escalation(terms)]),
             ("Automatic decisions", [.. AutomaticDecisions(terms).Select(Sentence.Plain)]),
+            ("Conditions", [.. Conditions(policy).Select(Sentence.Plain)]),
             ("Requests", [.. Requests(policy, terms).Select(Sentence.Plain)]),
             ("Voting", [.. Voting(policy, terms).Select(Sentence.Plain)]),
             ("After approval", [.. AfterApproval(policy, terms).Select(Sentence.Plain)]),
@@ -55,9 +72,11 @@ internal static class PolicyText
 
     /// <summary>What a policy says in a field whose JSON is hard to read; null for every other field.</summary>
     /// <param name="field">As in the JSON of the API.</param>
-    public static Sentence? Field(string field, ApprovalRequest terms) => field switch
+    public static Sentence? Field(string field, NamedPolicy policy, ApprovalRequest terms) => field switch
     {
         "stages" => Stages(terms),
+        "form" => InputLines(policy.FormFields()),
+        "inputs" => InputLines(terms.Inputs),
         "escalation" when terms.Escalation.Count > 0 => Sentence.Join("\n", Levels(terms)),
         "remindBeforeMs" when terms.RemindBeforeMs.Count > 0 => Sentence.Plain(All(terms.RemindBeforeMs.Select(Duration))),
         "allowance" when terms.Allowance is { } offer => Sentence.Plain(Allowance(offer)),
@@ -66,8 +85,6 @@ internal static class PolicyText
         "highlights" when terms.Highlights is { Count: > 0 } all => Sentence.Plain(string.Join('\n', all.Select(Highlighted))),
         _ => null,
     };
-
-    public static string Example(ExampleSpec? example) => $"{example?.Name}: {example?.Expect?.Describe()}";
 
     public static string NameOf(Highlight highlight) => highlight.Label ?? SourceOf(highlight);
 
@@ -91,6 +108,10 @@ internal static class PolicyText
         return string.Join(' ', parts.Where(part => part.Amount > 0).Select(part => string.Create(CultureInfo.InvariantCulture, $"{part.Amount} {part.Unit}")));
     }
 
+    /// <summary>The bound requesters. A pattern stays as it was written.</summary>
+    private static Sentence Requesters(NamedPolicy policy) => Sentence.List((policy.Document.Requesters ?? []).Select(requester =>
+        PrincipalOf(requester) is { } principal ? Sentence.Of($"{principal}") : Sentence.Plain(requester)));
+
     private static Principal? PrincipalOf(string? requester) =>
         Principal.TryParse(requester, out var principal) && !principal.Name.Contains('*', StringComparison.Ordinal) ? principal : null;
 
@@ -111,6 +132,14 @@ internal static class PolicyText
             yield return $"Approved automatically when {ConditionText.Of(condition)}{unlessMandatory}.";
         if (terms.Allowance is { } offer)
             yield return $"Approvers can allow {Allowance(offer)}{unlessMandatory}.";
+    }
+
+    private static IEnumerable<string> Conditions(NamedPolicy policy)
+    {
+        if (policy.Document.TimeZone is { } zone)
+            yield return $"Hours, weekdays and dates are in the time zone {zone}.";
+        if (policy.UsesFacts)
+            yield return "Conditions are checked once, when a request is created. They don't control when the action starts.";
     }
 
     private static IEnumerable<string> Requests(NamedPolicy policy, ApprovalRequest terms)
@@ -170,12 +199,19 @@ internal static class PolicyText
         $"up to {DisplayText.Count(offer.Uses, "more request", "more requests")} within {Duration(offer.ForMs)}, "
         + $"if they have the same requester, workflow, server, sandbox setting and {All(offer.SameAs.Select(ConditionText.NameOf))}";
 
+    /// <summary>Includes the names, because conditions refer to them, and a label would hide a renamed field.</summary>
+    private static Sentence InputLines(IEnumerable<InputDefinition> inputs) =>
+        Sentence.Plain(string.Join('\n', inputs.Select(input => input.Label is null ? Input(input) : $"{input.Name}: {Input(input)}")));
+
     private static string Input(InputDefinition input) => WithDetails(
         input.Label ?? input.Name,
         input.Required ? "required" : null,
         input.Type switch
         {
             InputType.Number => "a number",
+            InputType.Money => $"an amount in {input.Currency}",
+            InputType.Date => "a date",
+            InputType.Link => "a link",
             InputType.Boolean => "yes or no",
             InputType.Choice => All(input.Choices!, "or"),
             _ => null,

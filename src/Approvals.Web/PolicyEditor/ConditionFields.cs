@@ -3,7 +3,7 @@ using Approvals.Domain.Requests;
 
 namespace Approvals.Web.PolicyEditor;
 
-/// <summary>The condition of a stage, as typed: either a <see cref="ComparisonFields"/>, or JSON for any other condition.</summary>
+/// <summary>The condition of a stage or rule, as typed: either a <see cref="ComparisonFields"/>, or JSON for any other condition.</summary>
 public sealed record ConditionFields(ComparisonFields? Comparison, string Json)
 {
     public static ConditionFields New { get; } = new(ComparisonFields.Empty, "");
@@ -12,17 +12,18 @@ public sealed record ConditionFields(ComparisonFields? Comparison, string Json)
     public static ConditionFields Of(Condition condition, IReadOnlyList<InputSpec> form) =>
         ComparisonFields.Of(condition, form) is { } comparison ? new(comparison, "") : new(null, PolicyJson.Write(condition));
 
-    /// <returns>Null if the stage has no condition.</returns>
-    public static ConditionFields? Read(IFormCollection form, int stage)
+    /// <param name="key">The index of a stage, or a <see cref="RulePosition.Key"/>.</param>
+    /// <returns>Null if there is no condition.</returns>
+    public static ConditionFields? Read(IFormCollection form, string key)
     {
-        if (form.ContainsKey($"when-{stage}"))
-            return new ConditionFields(null, form.Typed($"when-{stage}"));
-        if (!form.ContainsKey($"when-field-{stage}"))
+        if (form.ContainsKey($"when-{key}"))
+            return new ConditionFields(null, form.Typed($"when-{key}"));
+        if (!form.ContainsKey($"when-field-{key}"))
             return null;
         var comparison = new ComparisonFields(Part("field"), Part("op"), Part("value"), Part("type"));
-        return new ConditionFields(comparison with { IsClaim = Part("source") == "claim" }, "");
+        return new ConditionFields(comparison with { Source = Part("source") }, "");
 
-        string Part(string name) => form.Typed($"when-{name}-{stage}");
+        string Part(string name) => form.Typed($"when-{name}-{key}");
     }
 
     /// <returns>Either the condition, or why the fields cannot be read.</returns>
@@ -33,6 +34,16 @@ public sealed record ConditionFields(ComparisonFields? Comparison, string Json)
         return PolicyJson.ReadPart<Condition>(Json) is { } condition
             ? (condition, null)
             : (null, """Must be a condition in JSON, such as {"path": "/amount", "op": "gt", "value": 100}. Check the field names.""");
+    }
+
+    /// <param name="label">The name of the stage or rule in messages.</param>
+    /// <param name="errors">Receives the reason if the result is null.</param>
+    public Condition? ToCondition(string label, IReadOnlyList<InputSpec> form, List<string> errors)
+    {
+        var (condition, error) = ToCondition(form);
+        if (error is not null)
+            errors.Add($"Condition of {label}: {error}");
+        return condition;
     }
 
     /// <returns>Null if the condition is incomplete or invalid.</returns>

@@ -12,7 +12,7 @@ internal sealed class DraftNames(NameCheck check)
     {
         var stages = new List<StageFields>();
         foreach (var stage in fields.Stages)
-            stages.Add(stage with { Approvers = await check.QualifyGroupsAsync(caller, stage.Approvers, cancellationToken) });
+            stages.Add(await QualifyStageAsync(stage, caller, cancellationToken));
         return fields with
         {
             Stages = stages,
@@ -32,5 +32,21 @@ internal sealed class DraftNames(NameCheck check)
             Code = PolicyWarningCodes.UnknownName,
             Path = "",
         });
+    }
+
+    private async Task<StageFields> QualifyStageAsync(StageFields stage, Caller caller, CancellationToken cancellationToken)
+    {
+        var sets = stage.Sets.Select(rules => rules.ToArray()).ToList();
+        foreach (var rules in sets)
+        {
+            for (var index = 0; index < rules.Length; index++)
+            {
+                var approvers = await check.QualifyGroupsAsync(caller, rules[index].Approvers, cancellationToken);
+                var fallback = await check.QualifyGroupsAsync(caller, rules[index].Fallback, cancellationToken);
+                rules[index] = rules[index] with { Approvers = approvers, Fallback = fallback };
+            }
+        }
+
+        return stage with { Sets = sets };
     }
 }

@@ -22,6 +22,9 @@ internal sealed class DraftSaving(
             return await view.RejectAsync(context, model, [error]);
         }
 
+        if (RequesterChoice.FindError(model.Fields?.WhoCanRequest, draft.Document) is { } mismatch)
+            return await view.RejectAsync(context, model, [mismatch]);
+
         var caller = context.Person();
         var isSaving = form["action"] == "save" && CallerFilters.HasRecentSignIn(context);
         var result = isSaving

@@ -2,6 +2,7 @@ using System.Text;
 using Approvals.Application.Creation;
 using Approvals.Application.Reading;
 using Approvals.Domain;
+using Approvals.Domain.Conditions;
 using Approvals.Domain.Json;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.NamedPolicies.Examples;
@@ -28,10 +29,14 @@ internal sealed class DraftTrials(IApprovalReader reader, CreatePreviewService p
         return [.. requests.OrderByDescending(past => past.CreatedAt)];
     }
 
-    /// <param name="json">The context as typed; empty for a request without one.</param>
-    /// <param name="claims">The sample claims as typed; empty for a request without a workload.</param>
-    public async Task<Trial> TryContextAsync(NamedPolicy draft, string json, string claims, CancellationToken cancellationToken)
+    public async Task<Trial> TryContextAsync(NamedPolicy draft, TrialFields sample, CancellationToken cancellationToken)
     {
+        var example = sample.ToExample(draft.Document);
+        if (sample.Time.Length > 0 && example.At is null)
+            return new Trial.Unusable("Enter a time that exists in the policy's time zone, such as 2027-01-31T09:00.");
+        if (ExampleSpecReader.FindFactError(example) is { } error)
+            return new Trial.Unusable(error);
+        var (json, claims) = (sample.Context, sample.Claims);
         var workload = claims.Length == 0 ? null : SampleClaims.Read(claims);
         if (claims.Length > 0 && workload is null)
             return new Trial.Unusable($"The sample claims must be {SampleClaims.Format}.");
@@ -46,7 +51,9 @@ internal sealed class DraftTrials(IApprovalReader reader, CreatePreviewService p
             return new Trial.Unusable($"The context can't be read. {invalid.Problem.Detail}");
         }
 
-        return await TryAsync(draft, request, workload, past: null, cancellationToken);
+        var (result, refusal) = await previews.PreviewUnderAsync(
+            draft, PolicyTrial.RequesterOf(example), workload, request, PolicyTrial.FactsOf(example), cancellationToken);
+        return TrialOf(draft, result, refusal, past: null, cancellationToken);
     }
 
     public async Task<Trial> TryPastRequestAsync(NamedPolicy draft, string id, Caller caller, CancellationToken cancellationToken)
@@ -62,16 +69,21 @@ internal sealed class DraftTrials(IApprovalReader reader, CreatePreviewService p
             Initiator = past.Request.Initiator?.Text,
             AlsoStartedBy = past.Request.AlsoStartedBy?.Select(name => name.Text).ToList(),
         };
-        return await TryAsync(draft, request, past.Request.Workload, past.Request, cancellationToken);
+        var (result, refusal) = await previews.PreviewUnderAsync(
+            draft, past.Request.Requester, past.Request.Workload, request, CreationFacts.RecordedIn(past), cancellationToken);
+        return TrialOf(draft, result, refusal, past.Request, cancellationToken);
     }
 
     /// <summary>Only a typed context can become an example, because a past request's context must stay erasable.</summary>
     /// <returns>Null if there is no room for an example, or if something outside the policy caused the result.</returns>
-    public ExampleSpec? ExampleOf(NamedPolicy draft, Trial trial, string json, string claims)
+    public ExampleSpec? ExampleOf(NamedPolicy draft, Trial trial, TrialFields sample)
     {
         if (trial is Trial.Unusable || draft.Document.Examples?.Count >= ExampleSpecReader.MaxExamples)
             return null;
-        var example = new ExampleSpec(null) { Context = PolicyJson.ReadPart<RawJson>(json), Claims = PolicyJson.ReadPart<RawJson>(claims) };
+        var example = sample.ToExample(draft.Document);
+        // A trial without a time runs now, but an example without a time has an unknown time.
+        if (example.At is null && trial is Trial.Created { Approval.Request.Facts.At: { } at })
+            example = example with { At = UtcJsonConverter.Text(at) };
         var result = ExampleRunner.ResultOf(draft.Document, example, defaults);
         // An example assumes that every lookup succeeds, so it cannot expect the approvers of a fallback.
         if (trial is Trial.Created { Approval.Request.Routing.Sources: { } sources } && sources.Any(source => source.Fallback is not null))
@@ -81,11 +93,9 @@ internal sealed class DraftTrials(IApprovalReader reader, CreatePreviewService p
 
     private static bool HasContext(Approval past) => past is not Approval.Decided { Erased: true };
 
-    private async Task<Trial> TryAsync(
-        NamedPolicy draft, CreateApprovalRequest sent, Workload? workload, ApprovalRequest? past, CancellationToken cancellationToken)
+    private static Trial TrialOf(
+        NamedPolicy draft, DecisionResult? result, Refusal? refusal, ApprovalRequest? past, CancellationToken cancellationToken)
     {
-        var requester = past?.Requester ?? PolicyTrial.Requester;
-        var (result, refusal) = await previews.PreviewUnderAsync(draft, requester, workload, sent, cancellationToken);
         if (result?.After is not { } created)
             return new Trial.Refused(refusal!);
         var requested = result.Events.Select(recorded => recorded.Event).OfType<ApprovalEvent.Requested>().Single();

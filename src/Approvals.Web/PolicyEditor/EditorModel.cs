@@ -14,6 +14,9 @@ public sealed record EditorModel(string Name, int Version, string Json, PolicyFi
     /// <summary>The policy's latest version; null if there is none.</summary>
     public NamedPolicy? Current { get; init; }
 
+    /// <summary>The template of a new policy; null once the operator has submitted the form.</summary>
+    public PolicyTemplate? Template { get; init; }
+
     public PolicyReview? Review { get; init; }
 
     public EditConflict? Conflict { get; init; }
@@ -21,11 +24,7 @@ public sealed record EditorModel(string Name, int Version, string Json, PolicyFi
     /// <summary>The warnings that the form shows beside its stages and fields.</summary>
     public IReadOnlyList<PolicyWarning> Warnings { get; init; } = [];
 
-    /// <summary>The context for Try it, as typed.</summary>
-    public string TrialContext { get; init; } = "";
-
-    /// <summary>The sample claims for Try it, as typed.</summary>
-    public string TrialClaims { get; init; } = "";
+    public TrialFields Sample { get; init; } = TrialFields.Empty;
 
     /// <summary>The ID of the past request that is selected for Try it.</summary>
     public string TrialRequest { get; init; } = "";
@@ -62,6 +61,10 @@ public sealed record EditorModel(string Name, int Version, string Json, PolicyFi
     public EditorModel Showing(PolicyDocument document, bool asJson)
     {
         var fields = asJson ? null : PolicyFields.Of(document);
+        // A document cannot express that the operator has yet to list the requesters.
+        var awaitsRequesters = Template is not null || Fields is { WhoCanRequest: RequesterChoice.Listed, Requesters.Length: 0 };
+        if (awaitsRequesters && fields?.WhoCanRequest == RequesterChoice.Unlisted)
+            fields = fields with { WhoCanRequest = RequesterChoice.Listed };
         return this with
         {
             Json = fields is null ? PolicyJson.Write(document) : PolicyJson.WriteCompact(document),

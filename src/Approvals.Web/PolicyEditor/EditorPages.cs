@@ -16,10 +16,12 @@ internal static class EditorPages
     /// <summary>Not below /policies, where every path is a policy's name.</summary>
     public const string NewAddress = "/new-policy";
 
+    private const string Outdated = "The server was upgraded while you were editing. Select Edit as form, and enter your changes again.";
+
     public static void MapPolicyEditor(this RouteGroupBuilder pages)
     {
         var operators = pages.For(Roles.Operator, "operator");
-        operators.MapGet(NewAddress, (HttpContext context, EditorView view) => view.RenderAsync(context, Open(null)));
+        operators.MapGet(NewAddress, ShowNew);
         operators.MapGet("/policies/{name}/edit", Show);
         var forms = operators.MapForms();
         forms.MapPost(NewAddress, Submit);
@@ -31,9 +33,15 @@ internal static class EditorPages
             ? await view.RenderAsync(context, Open(policy))
             : Page.Of<ErrorPage>(ErrorModel.Unknown, StatusCodes.Status404NotFound);
 
-    private static EditorModel Open(NamedPolicy? policy) =>
-        new EditorModel(policy?.Name ?? "", policy?.Version ?? 0, "", null) { Current = policy }
-            .Showing(policy?.Document ?? new PolicyDocument(), asJson: false);
+    private static Task<IResult> ShowNew(HttpContext context, EditorView view)
+    {
+        var template = PolicyTemplate.All.FirstOrDefault(offered => offered.Key == context.Request.Query["from"]) ?? PolicyTemplate.Blank;
+        var model = new EditorModel(template.Name, 0, "", null) { Template = template };
+        return view.RenderAsync(context, model.Showing(template.Document, asJson: false));
+    }
+
+    private static EditorModel Open(NamedPolicy policy) =>
+        new EditorModel(policy.Name, policy.Version, "", null) { Current = policy }.Showing(policy.Document, asJson: false);
 
     private static async Task<IResult> Submit(
         HttpContext context, NamedPolicyService policies, DraftNames names, EditorView view, DraftTrials trials, DraftSaving saving,
@@ -44,6 +52,9 @@ internal static class EditorPages
         var aborted = context.RequestAborted;
         var action = form["action"].ToString();
         var model = Read(context, form);
+        // The form of version 0.4.0 posts only the first rule of each stage, so reading it would drop the other rules.
+        if (model.Fields is not null && !form.ContainsKey("audience"))
+            return await view.RejectAsync(context, model with { Fields = null }, [Outdated]);
         model = model with
         {
             Current = model.Version == 0 ? null : await policies.FindAsync(model.Name, null, caller, aborted),
@@ -63,13 +74,13 @@ internal static class EditorPages
             return await view.RejectAsync(context, model, errors);
         var trial = action switch
         {
-            "try-context" => await trials.TryContextAsync(draft, model.TrialContext, model.TrialClaims, aborted),
+            "try-context" => await trials.TryContextAsync(draft, model.Sample, aborted),
             "try-request" => await trials.TryPastRequestAsync(draft, model.TrialRequest, caller, aborted),
             _ => null,
         };
         if (trial is null)
             return await saving.ReviewOrSaveAsync(context, form, model, draft);
-        var offered = action == "try-context" ? trials.ExampleOf(draft, trial, model.TrialContext, model.TrialClaims) : null;
+        var offered = action == "try-context" ? trials.ExampleOf(draft, trial, model.Sample) : null;
         return await view.RenderAsync(context, model with { Trial = trial, OfferedExample = offered });
     }
 
@@ -80,8 +91,7 @@ internal static class EditorPages
         var fields = form["view"] == "form" ? PolicyFields.Read(form) : null;
         return new EditorModel(name ?? form.Typed("name"), name is not null && hasVersion ? version : 0, form["json"].ToString(), fields)
         {
-            TrialContext = form.Typed("try-context"),
-            TrialClaims = form.Typed("try-claims"),
+            Sample = TrialFields.Read(form),
             TrialRequest = form.Typed("try-request"),
         };
     }

@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text.RegularExpressions;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.NamedPolicies.Examples;
 using Approvals.Domain.Requests;
@@ -11,7 +9,7 @@ using Approvals.Web.Rendering;
 namespace Approvals.Web.PolicyEditor;
 
 /// <summary>Renders the editor with the errors and warnings of its draft.</summary>
-internal sealed partial class EditorView(PolicyChanges changes, DraftTrials trials, RequestDefaults defaults, TimeProvider time)
+internal sealed class EditorView(PolicyChanges changes, DraftTrials trials, RequestDefaults defaults, TimeProvider time)
 {
     /// <summary>A failed read only omits the warnings or the past requests, so that the operator keeps the draft.</summary>
     public async Task<IResult> RenderAsync(HttpContext context, EditorModel model, int status = StatusCodes.Status200OK)
@@ -44,7 +42,7 @@ internal sealed partial class EditorView(PolicyChanges changes, DraftTrials tria
     public NamedPolicy? Validate(HttpContext context, EditorModel model, PolicyDocument document, List<string> errors)
     {
         var (valid, faults) = PolicyValidator.Validate(document, defaults);
-        errors.AddRange(PolicyJson.Messages(faults).Select(message => model.Fields is null ? message : WithFormLabel(message)));
+        errors.AddRange(PolicyJson.Messages(faults).Select(message => model.Fields is null ? message : FormMessage.Of(message)));
         return valid is null ? null : new NamedPolicy(PolicyValidator.IsName(model.Name) ? model.Name : "draft", model.Version + 1, valid)
         {
             UpdatedAt = time.GetUtcNow(),
@@ -54,14 +52,4 @@ internal sealed partial class EditorView(PolicyChanges changes, DraftTrials tria
 
     private static bool IsStored(NamedPolicy? draft, NamedPolicy? current) =>
         draft is not null && current is not null && PolicyComparison.ChangedFields(current.Document, draft.Document).Count == 0;
-
-    /// <summary>The form counts from 1, so <c>stages[1].name</c> becomes "Stage 2, name".</summary>
-    private static string WithFormLabel(string message) => IndexedPath().Replace(message, path =>
-    {
-        var number = int.Parse(path.Groups["index"].ValueSpan, CultureInfo.InvariantCulture) + 1;
-        return $"{(path.Groups["list"].Value == "form" ? "Form field" : "Stage")} {number}, ";
-    });
-
-    [GeneratedRegex(@"\A(?<list>stages|form)\[(?<index>[0-9]{1,2})\]\.", RegexOptions.ExplicitCapture, Timeout.Infinite)]
-    private static partial Regex IndexedPath();
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.NamedPolicies.Examples;
 using Approvals.Domain.Requests;
@@ -20,9 +19,9 @@ internal static class ExampleEdit
         var examples = draft.Examples?.ToList() ?? [];
         if (action == Keep && PolicyJson.ReadPart<ExampleSpec>(form.Typed("try-example")) is { } offered)
             examples.Add(offered with { Name = TypedValues.NullIfEmpty(form.Typed("try-name")) ?? $"Example {examples.Count + 1}" });
-        else if (action.Split(':') is [Remove, var number] && IndexOf(number) is { } index && index < examples.Count)
+        else if (action.Split(':') is [Remove, var number] && TypedValues.Index(number) is { } index && index < examples.Count)
             examples.RemoveAt(index);
-        else if (action.Split(':') is [Accept, var place] && IndexOf(place) is { } at && at < examples.Count)
+        else if (action.Split(':') is [Accept, var place] && TypedValues.Index(place) is { } at && at < examples.Count)
             examples[at] = WithCurrentResult(examples[at], draft, defaults);
         else
             return null;
@@ -33,6 +32,4 @@ internal static class ExampleEdit
         example is not null && PolicyValidator.Validate(draft, defaults) is ({ } valid, _)
             ? example with { Expect = ExampleRunner.ResultOf(valid, example, defaults) }
             : example;
-
-    private static int? IndexOf(string text) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var at) ? at : null;
 }

@@ -1,17 +1,22 @@
-using System.Globalization;
-
 namespace Approvals.Web.PolicyEditor;
 
 /// <summary>The result of a button that adds, moves or removes a part of the form. It works even while fields are invalid.</summary>
 /// <param name="Focus">The ID of the element, or the action of the button, that gets the focus.</param>
 internal sealed record FormEdit(PolicyFields Fields, string Focus)
 {
-    /// <param name="action">The button's value: a verb and an index, such as <c>remove-stage:1</c>.</param>
+    /// <param name="action">A verb and an index or <see cref="RulePosition.Key"/>, such as <c>remove-stage:1</c>.</param>
     /// <returns>Null if the action is not an edit that these fields allow.</returns>
-    public static FormEdit? Of(PolicyFields fields, string action) =>
-        action.Split(':') is [var verb, var number] && int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var index)
-            ? OfStages(fields, verb, index) ?? OfCondition(fields, verb, index) ?? OfInputs(fields, verb, index)
-            : null;
+    public static FormEdit? Of(PolicyFields fields, string action)
+    {
+        if (action.Split(':') is not [var verb, var key])
+            return null;
+        return key.Split('-').Select(TypedValues.Index).ToList() switch
+        {
+            [{ } index] => OfStages(fields, verb, index) ?? OfStageCondition(fields, verb, index) ?? OfInputs(fields, verb, index),
+            [{ } stage, { } set, { } rule] => OfRules(fields, verb, new RulePosition(stage, set, rule)),
+            _ => null,
+        };
+    }
 
     private static FormEdit? OfStages(PolicyFields fields, string verb, int index)
     {
@@ -31,21 +36,55 @@ internal sealed record FormEdit(PolicyFields Fields, string Focus)
         return Move(stages, "stage", verb, index) is { } focus ? new FormEdit(fields with { Stages = stages }, focus) : null;
     }
 
-    private static FormEdit? OfCondition(PolicyFields fields, string verb, int index)
+    private static FormEdit? OfStageCondition(PolicyFields fields, string verb, int index)
     {
-        if (fields.Stages.ElementAtOrDefault(index) is not { } stage)
+        if (fields.Stages.ElementAtOrDefault(index) is not { } stage || EditCondition(fields, stage.When, verb, $"{index}") is not { } edit)
             return null;
-        return (verb, stage.When) switch
+        var isMandatory = stage.IsMandatory || stage.When is null;
+        return WithStage(fields, index, stage with { When = edit.When, IsMandatory = isMandatory }, edit.Focus);
+    }
+
+    /// <summary>A rule added after the last alternative starts a new alternative. An alternative without rules is removed.</summary>
+    private static FormEdit? OfRules(PolicyFields fields, string verb, RulePosition at)
+    {
+        if (fields.Stages.ElementAtOrDefault(at.Stage) is not { } stage || at.Set > stage.Sets.Count || at.Set >= StageFields.MaxSets)
+            return null;
+        List<List<RuleFields>> sets = [.. stage.Sets.Select(set => set.ToList()), []];
+        var rules = sets[at.Set];
+        if (verb == "add-rule" && at.Rule == rules.Count && rules.Count < StageFields.MaxRules)
         {
-            ("add-condition", null) => With(stage with { When = ConditionFields.New, IsMandatory = true }, $"when-field-{index}"),
-            ("remove-condition", not null) => With(stage with { When = null }, $"add-condition:{index}"),
-            ("condition-json", { } when) => With(stage with { When = when.AsJson(fields.RequestForm()) }, $"when-{index}"),
+            rules.Add(RuleFields.Added);
+            return Changed(at.Field("approvers"));
+        }
+
+        if (at.Rule >= rules.Count)
+            return null;
+        if (verb == "remove-rule" && !stage.HasOneRule)
+        {
+            rules.RemoveAt(at.Rule);
+            return Changed($"stage-box-{at.Stage}");
+        }
+
+        if (EditCondition(fields, rules[at.Rule].When, verb, at.Key) is not { } edit)
+            return null;
+        rules[at.Rule] = rules[at.Rule] with { When = edit.When };
+        // A stage's only rule has no Add condition button that could take the focus.
+        return Changed(stage.HasOneRule && edit.When is null ? $"stage-box-{at.Stage}" : edit.Focus);
+
+        FormEdit Changed(string focus) => WithStage(fields, at.Stage, stage with { Sets = sets.FindAll(set => set.Count > 0) }, focus);
+    }
+
+    private static (ConditionFields? When, string Focus)? EditCondition(
+        PolicyFields fields, ConditionFields? condition, string verb, string key) => verb switch
+        {
+            "add-condition" when condition is null => (ConditionFields.New, $"when-field-{key}"),
+            "remove-condition" when condition is not null => (null, $"add-condition:{key}"),
+            "condition-json" when condition is not null => (condition.AsJson(fields.RequestForm()), $"when-{key}"),
             _ => null,
         };
 
-        FormEdit With(StageFields changed, string focus) =>
-            new(fields with { Stages = [.. fields.Stages.Select((other, at) => at == index ? changed : other)] }, focus);
-    }
+    private static FormEdit WithStage(PolicyFields fields, int index, StageFields changed, string focus) =>
+        new(fields with { Stages = [.. fields.Stages.Select((other, at) => at == index ? changed : other)] }, focus);
 
     private static FormEdit? OfInputs(PolicyFields fields, string verb, int index)
     {

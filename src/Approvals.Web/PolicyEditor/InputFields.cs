@@ -18,6 +18,8 @@ public sealed record InputFields(InputSpec Original)
 
     public required string Pattern { get; init; }
 
+    public required string Currency { get; init; }
+
     /// <summary>One choice per line.</summary>
     public required string Choices { get; init; }
 
@@ -29,8 +31,9 @@ public sealed record InputFields(InputSpec Original)
     {
         Name = TypedValues.Shown(input.Name),
         Label = TypedValues.Shown(input.Label),
-        Type = input.Type is "number" or "boolean" or "choice" ? input.Type : DefaultType,
+        Type = input.Type is not null && EnumParser.FieldTypes.ContainsKey(input.Type) ? input.Type : DefaultType,
         Pattern = TypedValues.Shown(input.Pattern),
+        Currency = TypedValues.Shown(input.Currency),
         Choices = LinesOf(input.Choices),
         Default = TypedValues.Shown(input.Default),
         IsRequired = input.Required == true,
@@ -43,18 +46,20 @@ public sealed record InputFields(InputSpec Original)
             Label = form.Typed($"field-label-{index}"),
             Type = form.Typed($"field-type-{index}"),
             Pattern = form.Typed($"field-pattern-{index}"),
+            Currency = form.Typed($"field-currency-{index}"),
             Choices = form.Typed($"field-choices-{index}"),
             Default = form.Typed($"field-default-{index}"),
             IsRequired = form.ContainsKey($"field-required-{index}"),
         };
 
-    /// <summary>The page hides the pattern and the choices for types that have none, so those types ignore them.</summary>
+    /// <summary>The page hides the pattern, currency and choices for types that have none, so those types ignore them.</summary>
     public InputSpec ToSpec() => Original with
     {
         Name = TypedValues.Text(Name, Original.Name),
         Label = TypedValues.Text(Label, Original.Label),
         Type = Type == DefaultType && Original.Type is null ? null : Type,
         Pattern = Type == DefaultType ? TypedValues.Text(Pattern, Original.Pattern) : null,
+        Currency = Type == "money" ? TypedValues.Text(Currency, Original.Currency) : null,
         Choices = ChoicesOf(Type == "choice" ? Choices : ""),
         Default = TypedValues.Text(Default, Original.Default),
         Required = TypedValues.Flag(IsRequired, Original.Required),

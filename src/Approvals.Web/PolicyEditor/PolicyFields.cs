@@ -5,19 +5,18 @@ using Approvals.Web.Components;
 namespace Approvals.Web.PolicyEditor;
 
 /// <summary>The common settings of a policy, as typed into the form. The form leaves all other settings unchanged.</summary>
-/// <param name="TimeoutUnit">A key of <see cref="Units"/>, or <c>never</c>.</param>
-public sealed record PolicyFields(
-    string Description, string Requesters, IReadOnlyList<StageFields> Stages, string Timeout, string TimeoutUnit)
+public sealed record PolicyFields(string Description, string Requesters, IReadOnlyList<StageFields> Stages, TimeFields Time)
 {
     public const int MaxStages = 20;
     public const int MaxInputs = 50;
 
-    private static readonly Dictionary<string, long> Units = new(StringComparer.Ordinal)
-    {
-        ["days"] = 86_400_000,
-        ["hours"] = 3_600_000,
-        ["minutes"] = 60_000,
-    };
+    /// <summary>More rules than this could exceed the size limits of a form.</summary>
+    private const int MaxRules = 200;
+
+    /// <summary>See <see cref="RequesterChoice"/>.</summary>
+    public string WhoCanRequest { get; init; } = RequesterChoice.Listed;
+
+    public string TimeZone { get; init; } = "";
 
     public string TimeoutAction { get; init; } = "";
 
@@ -40,22 +39,25 @@ public sealed record PolicyFields(
 
     public bool EnforceForm { get; init; }
 
+    /// <summary>True if every request starts in a stage that has its own time, so that <see cref="Time"/> has no effect.</summary>
+    public bool StagesSetTime => Stages.Count > 0
+        && (Stages.All(stage => stage.Time.IsSet) || Stages.TakeWhile(stage => stage.Time.IsSet).Any(stage => stage.AlwaysApplies));
+
     /// <returns>Null if the form cannot show the policy without changing it.</returns>
     public static PolicyFields? Of(PolicyDocument policy)
     {
-        var milliseconds = policy.TimeoutMs.Milliseconds;
-        var unit = milliseconds == 0 ? "hours" : Units.FirstOrDefault(candidate => milliseconds % candidate.Value == 0).Key ?? "minutes";
         List<InputSpec> form = [.. (policy.Form ?? []).OfType<InputSpec>()];
         var stages = policy.Stages ?? [new StageSpec(null, [new RuleSpec(policy.Approvers, policy.RequireMinApprovers)])];
-        if (stages.Count > MaxStages || form.Count > MaxInputs)
+        if (stages.Count > MaxStages || form.Count > MaxInputs || stages.Sum(stage => stage?.AllRules().Count()) > MaxRules)
             return null;
         var fields = new PolicyFields(
             policy.Description ?? "",
             PrincipalLines.Text(policy.Requesters),
             [.. stages.OfType<StageSpec>().Select(stage => StageFields.Of(stage, form))],
-            milliseconds == 0 ? "" : $"{milliseconds / Units[unit]}",
-            policy.TimeoutMs.IsNever ? "never" : unit)
+            TimeFields.OfTimeout(policy.TimeoutMs))
         {
+            WhoCanRequest = RequesterChoice.Of(policy),
+            TimeZone = TypedValues.Shown(policy.TimeZone),
             TimeoutAction = policy.TimeoutAction is "reject" or "approve" or "escalate" ? policy.TimeoutAction : "",
             EscalateTo = PrincipalLines.Text(policy.Escalation is [{ } first, ..] ? first.To : null),
             RequireComment = policy.RequireComment == true,
@@ -72,8 +74,11 @@ public sealed record PolicyFields(
     public static PolicyFields Read(IFormCollection form)
     {
         List<StageFields> stages = [.. Indexes("approvers", MaxStages).Select(index => StageFields.Read(form, index))];
-        return new PolicyFields(form.Typed("description"), form.Typed("requesters"), stages, form.Typed("timeout"), form.Typed("unit"))
+        var time = new TimeFields(form.Typed("timeout"), form.Typed("unit"));
+        return new PolicyFields(form.Typed("description"), form.Typed("requesters"), stages, time)
         {
+            WhoCanRequest = form.Typed("audience"),
+            TimeZone = form.Typed("timeZone"),
             TimeoutAction = form.Typed("timeoutAction"),
             EscalateTo = form.Typed("escalateTo"),
             RequireComment = form.ContainsKey("requireComment"),
@@ -99,16 +104,16 @@ public sealed record PolicyFields(
         // A policy keeps the short form, approvers and requireMinApprovers, for as long as that form can express its stage.
         var only = policy.Stages is null && stages is [{ Name: null, When: null, Mandatory: null, Rules: [var rule] } plain]
             && !plain.PolicyOnlyFields().Any() ? rule : null;
-        var timeout = TimeoutUnit == "never" ? null : TypedValues.Number(Timeout, "Time to decide", errors);
-        var unit = Units.GetValueOrDefault(TimeoutUnit, Units["hours"]);
         return policy with
         {
             Description = TypedValues.NullIfEmpty(Description),
             Requesters = PrincipalLines.Read(Requesters) ?? (policy.Requesters is [] ? [] : null),
+            Everyone = TypedValues.Flag(WhoCanRequest == RequesterChoice.Everyone, policy.Everyone),
+            TimeZone = TypedValues.Text(TimeZone, policy.TimeZone),
             Approvers = only?.From,
             RequireMinApprovers = only?.Min,
             Stages = only is null ? stages : null,
-            TimeoutMs = TimeoutUnit == "never" ? TimeoutSpec.Never : TimeoutSpec.After((timeout ?? 0) * unit),
+            TimeoutMs = StagesSetTime ? policy.TimeoutMs : Time.ToTimeout("Time to decide", errors),
             TimeoutAction = TypedValues.NullIfEmpty(TimeoutAction),
             Escalation = EscalationOf(policy.Escalation, errors),
             RequireComment = TypedValues.Flag(RequireComment, policy.RequireComment),

@@ -33,6 +33,8 @@ public static class PolicyJson
     /// <summary>For hidden fields.</summary>
     public static string WriteCompact<T>(T value) => TextOf(ElementOf(value).WriteTo, Compact);
 
+    public static string WriteCompact(JsonElement value) => TextOf(value.WriteTo, Compact);
+
     public static string Quote(string text) => TextOf(writer => writer.WriteStringValue(text), Compact);
 
     /// <summary>Reads a stage, a condition or a form field.</summary>

@@ -1,67 +1,100 @@
 using Approvals.Domain.Requests;
-using Approvals.Web.Components;
 
 namespace Approvals.Web.PolicyEditor;
 
 /// <summary>One stage in the policy form, as typed.</summary>
-/// <param name="Approvers">The approvers of the first rule. See <see cref="PrincipalLines"/>.</param>
-/// <param name="Original">The stage before the edit, without its condition. It carries what the form cannot edit when stages move.</param>
-public sealed record StageFields(string Name, string Approvers, string Min, StageSpec Original)
+/// <param name="Sets">The alternatives, each with its rules. Most stages have one set with one rule.</param>
+/// <param name="Original">The stage before the edit, without its rules and condition. It moves with the stage.</param>
+public sealed record StageFields(string Name, IReadOnlyList<IReadOnlyList<RuleFields>> Sets, StageSpec Original)
 {
-    public static StageFields Empty { get; } = new("", "", "", new StageSpec(null, null));
+    public const int MaxSets = 5;
+    public const int MaxRules = 20;
 
-    /// <summary>Null if the stage always applies.</summary>
+    public static StageFields Empty { get; } = new("", [[new RuleFields(new RuleSpec(null, null))]], new StageSpec(null, null));
+
+    /// <summary>Null if the stage has no condition.</summary>
     public ConditionFields? When { get; init; }
+
+    public TimeFields Time { get; init; } = TimeFields.Empty;
 
     public bool IsMandatory { get; init; }
 
-    /// <summary>The rules that the form shows but cannot edit.</summary>
-    public IEnumerable<RuleSpec?> FurtherRules => Original.Rules?.Skip(1) ?? [];
+    public bool SharesVotes { get; init; }
 
-    /// <summary>True if the form's fields would misrepresent the stage's approvers, so that only the JSON view can change them.</summary>
-    public bool HasFixedApprovers => Original.PolicyOnlyFields().Any(path => path != "timeoutMs");
+    public IEnumerable<RuleFields> Rules => Sets.SelectMany(rules => rules);
+
+    public bool HasOneRule => Sets is [[_]];
+
+    public bool HasCondition => When is not null || Rules.Any(rule => rule.When is not null);
+
+    public bool AlwaysApplies => When is null && Rules.Any(rule => rule.When is null);
+
+    /// <summary>True if the stage consists of nothing but its approvers.</summary>
+    public bool IsPlain => HasOneRule && Name.Length == 0 && !HasCondition && !Time.IsSet && !IsMandatory && !SharesVotes;
 
     /// <param name="form">The policy's request form.</param>
     public static StageFields Of(StageSpec stage, IReadOnlyList<InputSpec> form)
     {
-        var rule = FirstRule(stage);
-        return new StageFields(TypedValues.Shown(stage.Name), PrincipalLines.Text(rule.From), $"{rule.Min}", stage with { When = null })
+        var sets = (stage.AnyOf ?? [stage.Rules]).Take(MaxSets).Select(RulesOf).Where(rules => rules.Count > 0).ToList();
+        // These markers preserve a single alternative, and the empty rules that the API returns beside alternatives.
+        var original = stage with { When = null, Rules = stage.Rules is [] ? [] : null, AnyOf = stage.AnyOf?.Count == 1 ? [] : null };
+        return new StageFields(TypedValues.Shown(stage.Name), sets.Count > 0 ? sets : Empty.Sets, original)
         {
             When = stage.When is null ? null : ConditionFields.Of(stage.When, form),
+            Time = TimeFields.Of(stage.TimeoutMs),
             IsMandatory = stage.Mandatory == true,
+            SharesVotes = stage.ShareVotes == true,
         };
+
+        IReadOnlyList<RuleFields> RulesOf(IReadOnlyList<RuleSpec?>? rules) =>
+            [.. (rules ?? []).OfType<RuleSpec>().Take(MaxRules).Select(rule => RuleFields.Of(rule, form))];
     }
 
     public static StageFields Read(IFormCollection form, int index)
     {
         var original = PolicyJson.ReadPart<StageSpec>(form.Typed($"original-stage-{index}")) ?? Empty.Original;
-        return new StageFields(form.Typed($"stage-{index}"), form.Typed($"approvers-{index}"), form.Typed($"min-{index}"), original)
+        var sets = Enumerable.Range(0, MaxSets).Select(ReadSet).TakeWhile(rules => rules.Count > 0);
+        return new StageFields(form.Typed($"stage-{index}"), [.. sets], original)
         {
-            When = ConditionFields.Read(form, index),
+            When = ConditionFields.Read(form, $"{index}"),
+            Time = new TimeFields(form.Typed($"timeout-{index}"), form.Typed($"unit-{index}")),
             IsMandatory = form.ContainsKey($"mandatory-{index}"),
+            SharesVotes = form.ContainsKey($"share-{index}"),
         };
+
+        IReadOnlyList<RuleFields> ReadSet(int set) =>
+        [
+            .. Enumerable.Range(0, MaxRules).Select(rule => new RulePosition(index, set, rule))
+                .TakeWhile(at => form.ContainsKey(at.Field("approvers"))).Select(at => RuleFields.Read(form, at)),
+        ];
+    }
+
+    /// <summary>A rule's name in messages and for screen readers.</summary>
+    public string LabelOf(RulePosition at)
+    {
+        var stage = $"stage {at.Stage + 1}";
+        if (Sets.Count > 1)
+            return $"{stage}, alternative {at.Set + 1}, rule {at.Rule + 1}";
+        return HasOneRule ? stage : $"{stage}, rule {at.Rule + 1}";
     }
 
     /// <param name="errors">Receives a message for each field that cannot be read.</param>
     public StageSpec ToSpec(int index, IReadOnlyList<InputSpec> form, List<string> errors)
     {
-        var before = FirstRule(Original);
-        var rule = before with
-        {
-            From = Approvers == PrincipalLines.Text(before.From) ? before.From : PrincipalLines.Read(Approvers),
-            Min = TypedValues.Number(Min, $"Required approvals of stage {index + 1}", errors),
-        };
-        var when = When?.ToCondition(form);
-        if (when?.Error is { } error)
-            errors.Add($"Condition of stage {index + 1}: {error}");
+        var sets = Sets.Select(SpecsOf).ToList();
+        var hasAlternatives = sets.Count > 1 || Original.AnyOf is not null;
         return Original with
         {
             Name = TypedValues.Text(Name, Original.Name),
-            Rules = HasFixedApprovers ? Original.Rules : [rule, .. FurtherRules],
-            When = when?.Condition,
+            Rules = hasAlternatives ? Original.Rules : sets[0],
+            AnyOf = hasAlternatives ? sets : null,
+            When = When?.ToCondition($"stage {index + 1}", form, errors),
+            TimeoutMs = Time.ToMilliseconds($"Time for stage {index + 1}", errors),
             Mandatory = TypedValues.Flag(IsMandatory, Original.Mandatory),
+            ShareVotes = TypedValues.Flag(SharesVotes, Original.ShareVotes),
         };
-    }
 
-    private static RuleSpec FirstRule(StageSpec stage) => stage.Rules is [{ } rule, ..] ? rule : new RuleSpec(null, null);
+        IReadOnlyList<RuleSpec?> SpecsOf(IReadOnlyList<RuleFields> rules, int set) =>
+            [.. rules.Select((rule, at) => rule.ToSpec(LabelOf(new RulePosition(index, set, at)), form, errors))];
+    }
 }

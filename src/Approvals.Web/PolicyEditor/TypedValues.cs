@@ -22,6 +22,8 @@ internal static class TypedValues
         return null;
     }
 
+    public static int? Index(string text) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var at) ? at : null;
+
     public static bool? Flag(bool isChecked, bool? before) => isChecked ? true : before == false ? false : null;
 
     public static string? NullIfEmpty(string text) => text.Length == 0 ? null : text;

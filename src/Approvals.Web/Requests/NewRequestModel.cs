@@ -12,6 +12,9 @@ public sealed record NewRequestModel(IReadOnlyList<NamedPolicy> Policies, Reques
 
     public string? Banner { get; init; }
 
+    /// <summary>Why the user cannot choose other policies; null if the page does not need to say so.</summary>
+    public string? Restriction { get; init; }
+
     /// <summary>The reason for the decision on the request that prefilled the form.</summary>
     public string? EarlierReason { get; init; }
 

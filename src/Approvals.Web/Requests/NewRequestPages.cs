@@ -18,7 +18,6 @@ namespace Approvals.Web.Requests;
 internal static class NewRequestPages
 {
     private const string Address = "/approvals/new";
-    private const string Unavailable = "That policy is not available to you. Choose another one.";
 
     public static void MapNewRequest(this RouteGroupBuilder pages)
     {
@@ -29,18 +28,21 @@ internal static class NewRequestPages
 
     private static async Task<IResult> Show(HttpContext context, NamedPolicyService policies, IApprovalReader reader)
     {
-        var (query, available) = (context.Request.Query, await AvailableAsync(context, policies));
+        var query = context.Request.Query;
+        var current = await policies.CurrentAsync();
+        var available = current.For(context.Person()).ToList();
         var earlier = Guid.TryParseExact(query["from"], "D", out var id) ? await reader.FindAsync(id, context.Person(), context.RequestAborted) : null;
         if (query.ContainsKey("from") && earlier is null)
             return Page.Of<ErrorPage>(ErrorModel.NoApproval, StatusCodes.Status404NotFound);
         var name = earlier?.Request.Policy?.Name ?? query["policy"].FirstOrDefault();
         if ((name is null && available is [var only] ? only : available.Find(policy => policy.Name == name)) is not { } chosen)
-            return Page.Of<NewRequestPage>(new NewRequestModel(available, null) { Banner = name is null ? null : Unavailable });
+            return Page.Of<NewRequestPage>(ChoiceOf(current, context.Person(), name));
         var form = earlier is null ? RequestForm.Empty(chosen) : RequestForm.Like(chosen, earlier);
         var dropped = form.Values.Keys.Except(form.Fields.Select(field => field.Name), StringComparer.Ordinal).Count();
         return Page.Of<NewRequestPage>(new NewRequestModel(available, form)
         {
             Banner = dropped == 0 ? null : $"The form has no field for {dropped} of the earlier request's values. They will not be sent.",
+            Restriction = available.Count == 1 ? current.RestrictionOf(context.Person()) : null,
             EarlierReason = (earlier as Approval.Decided)?.Decision.Reason,
         });
     }
@@ -48,9 +50,12 @@ internal static class NewRequestPages
     /// <summary>Creates the request only if the user has seen the preview of exactly these values and this policy version.</summary>
     private static async Task<IResult> Submit(HttpContext context, NamedPolicyService policies, CreatePreviewService previews, CreateApprovalHandler creates)
     {
-        var (fields, available, caller) = (await BodyReader.ReadFormAsync(context), await AvailableAsync(context, policies), context.Person());
+        var fields = await BodyReader.ReadFormAsync(context);
+        var caller = context.Person();
+        var current = await policies.CurrentAsync();
+        var available = current.For(caller).ToList();
         if (available.Find(policy => policy.Name == fields["policy"]) is not { } policy)
-            return Page.Of<NewRequestPage>(new NewRequestModel(available, null) { Banner = Unavailable }, StatusCodes.Status404NotFound);
+            return Page.Of<NewRequestPage>(ChoiceOf(current, caller, fields["policy"].ToString()), StatusCodes.Status404NotFound);
         var form = RequestForm.Read(policy, fields);
         var model = new NewRequestModel(available, form);
         if (form.Validate() is { Count: > 0 } errors)
@@ -69,7 +74,14 @@ internal static class NewRequestPages
             : Refuse(model, result.Refusal);
     }
 
-    private static async Task<List<NamedPolicy>> AvailableAsync(HttpContext context, NamedPolicyService policies) => [.. (await policies.CurrentAsync()).For(context.Person())];
+    /// <param name="unavailable">The policy that the user asked for and cannot use; null if they have not chosen one.</param>
+    private static NewRequestModel ChoiceOf(PolicySet policies, Caller caller, string? unavailable)
+    {
+        var model = new NewRequestModel([.. policies.For(caller)], null);
+        return unavailable is null
+            ? model with { Restriction = policies.RestrictionOf(caller) }
+            : model with { Banner = policies.WhyUnavailable(unavailable, caller) };
+    }
 
     private static IResult Refuse(NewRequestModel model, Refusal refusal)
     {

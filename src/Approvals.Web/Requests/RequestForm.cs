@@ -1,6 +1,8 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
+using Approvals.Domain.Context;
 using Approvals.Domain.Inputs;
 using Approvals.Domain.Json;
 using Approvals.Domain.NamedPolicies;
@@ -22,34 +24,72 @@ public sealed record RequestForm(NamedPolicy Policy, string Title, string Descri
 
     public IReadOnlyList<InputDefinition> Fields { get; } = Policy.FormFields();
 
+    /// <summary>The chosen reading of each ambiguous number, by input name. A prefilled number already is its own reading.</summary>
+    public IReadOnlyDictionary<string, string?> Meanings { get; init; } = Values;
+
     /// <summary>Changes whenever the preview could change.</summary>
     public string Digest => HashChain.Sha256(string.Join('\0', Policy.Name, Policy.Version, Title, Description, Context?.Text));
 
-    private RawJson? Context => TypedInputs.Read(Fields, input => Values.GetValueOrDefault(input.Name));
+    private RawJson? Context => TypedInputs.Read(Fields, input => Values.GetValueOrDefault(input.Name), Parse);
 
     public static RequestForm Empty(NamedPolicy policy) =>
         new(policy, "", "", policy.FormFields().ToDictionary(field => field.Name, field => TypedInputs.NeedsYesOrNo(field) ? null : field.Default, StringComparer.Ordinal));
 
-    /// <summary>A form that is prefilled from an earlier request.</summary>
-    public static RequestForm Like(NamedPolicy policy, Approval earlier) => new(
-        policy, earlier.Request.Title, earlier.Request.Description ?? "",
-        earlier.Request.Context.Parse().EnumerateObject().ToDictionary(
-            member => member.Name, member => member.Value.ValueKind switch { JsonValueKind.String => member.Value.GetString(), JsonValueKind.Null => null, _ => member.Value.GetRawText() }, StringComparer.Ordinal))
+    /// <summary>A form that is prefilled from an earlier request. An amount stays blank if its field's currency has changed.</summary>
+    public static RequestForm Like(NamedPolicy policy, Approval earlier)
     {
-        Previous = earlier.Id,
-    };
+        var request = earlier.Request;
+        var values = request.Context.Parse().EnumerateObject()
+            .ToDictionary(member => member.Name, member => TypedTextOf(member.Value), StringComparer.Ordinal);
+        var earlierForm = new FormLabels(request.Form);
+        foreach (var field in policy.FormFields())
+        {
+            if (earlierForm.At(ContextPlace.Root.Member(field.Name).Pointer)?.Currency is { } currency && currency != field.Currency)
+                values.Remove(field.Name);
+        }
+
+        return new RequestForm(policy, request.Title, request.Description ?? "", values) { Previous = earlier.Id };
+    }
 
     public static RequestForm Read(NamedPolicy policy, IFormCollection form)
     {
         var fields = policy.FormFields();
         var values = fields.ToDictionary(field => field.Name, field => (string?)form[InputField.NameOf(field, fields)].ToString().Trim(), StringComparer.Ordinal);
         var read = new RequestForm(policy, form["title"].ToString().Trim(), form["description"].ToString().ReplaceLineEndings("\n").Trim(), values);
-        read = read with { Previous = Guid.TryParseExact(form["previous"], "D", out var previous) ? previous : null };
+        read = read with
+        {
+            Previous = Guid.TryParseExact(form["previous"], "D", out var previous) ? previous : null,
+            Meanings = fields.ToDictionary(field => field.Name, field => (string?)form[read.MeaningNameOf(field)], StringComparer.Ordinal),
+        };
         return Guid.TryParseExact(form["key"], "N", out _) ? read with { Key = form["key"]! } : read;
     }
 
     /// <returns>Messages by field, such as <c>inputs.NAME</c>.</returns>
-    public IReadOnlyDictionary<string, string[]> Validate() => InputValidator.Validate(Fields, Context, complete: true);
+    public IReadOnlyDictionary<string, string[]> Validate()
+    {
+        var errors = InputValidator.Validate(Fields, Context, complete: true).ToDictionary(StringComparer.Ordinal);
+        foreach (var field in Fields.Where(field => ReadingsOf(field).Count > 1 && NumberIn(field) is null))
+            errors["inputs." + field.Name] = ["This number can be read in two ways. Choose the one that you mean."];
+        return errors;
+    }
+
+    /// <summary>The name of the control that asks what an ambiguous number means.</summary>
+    public string MeaningNameOf(InputDefinition field) => "meaning." + InputField.NameOf(field, Fields);
+
+    /// <summary>The JSON numbers that the text of a field can mean.</summary>
+    public IReadOnlyList<string> ReadingsOf(InputDefinition field) => field.Type is InputType.Number or InputType.Money
+        ? TypedNumber.Read(Values.GetValueOrDefault(field.Name) ?? "", field.Currency).Readings
+        : [];
+
+    /// <summary>The numbers, amounts and dates as approvers will see them, so that the requester can check how they were read.</summary>
+    public IEnumerable<string> FormattedValues()
+    {
+        foreach (var fact in ContextFacts.Of(Context ?? RawJson.EmptyObject).WithForm(FormFormats.Of(Fields)).All)
+        {
+            if (fact.Field?.Format(fact.Value) is { } text)
+                yield return $"{fact.Name}: {text}";
+        }
+    }
 
     public CreateApprovalRequest ToDraft() => new()
     {
@@ -60,5 +100,26 @@ public sealed record RequestForm(NamedPolicy Policy, string Title, string Descri
         Tags = Previous is { } id
             ? new Dictionary<string, string?>(StringComparer.Ordinal) { [RequestNotices.PreviousTag] = id.ToString() }
             : null,
+    };
+
+    /// <summary>An invalid or ambiguous number remains a string, which the validation refuses.</summary>
+    private JsonNode Parse(InputDefinition field, string typed)
+    {
+        if (field.Type is not (InputType.Number or InputType.Money))
+            return field.ValueOf(typed);
+        return NumberIn(field) is { } number ? JsonNode.Parse(number)! : JsonValue.Create(typed);
+    }
+
+    private string? NumberIn(InputDefinition field)
+    {
+        var readings = ReadingsOf(field);
+        return readings.Count == 1 ? readings[0] : readings.FirstOrDefault(reading => reading == Meanings.GetValueOrDefault(field.Name));
+    }
+
+    private static string? TypedTextOf(JsonElement value) => value.ValueKind switch
+    {
+        JsonValueKind.String => value.GetString(),
+        JsonValueKind.Null => null,
+        _ => value.GetRawText(),
     };
 }

@@ -50,7 +50,8 @@ public sealed record ContextModel
     }
 
     private static bool Has(Fact fact, string word) =>
-        fact.Name.Contains(word, StringComparison.OrdinalIgnoreCase) || Has(fact.Now, word) || Has(fact.Before, word);
+        fact.Name.Contains(word, StringComparison.OrdinalIgnoreCase) || Has(fact.Now, word) || Has(fact.Before, word)
+        || fact.Field?.Format(fact.Value)?.Contains(word, StringComparison.OrdinalIgnoreCase) == true;
 
     private static bool Has(JsonElement? value, string word) => value is { } there && FactText.Of(there).Text.Contains(word, StringComparison.OrdinalIgnoreCase);
 }

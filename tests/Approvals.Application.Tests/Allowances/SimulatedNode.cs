@@ -18,6 +18,7 @@ using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Approvals.Application.Tests.Allowances;
 
@@ -50,7 +51,11 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
         var clock = new DatabaseClock(TimeProvider.System);
         approvals = new ApprovalCommandService(
             this, this, new CommandResolver(people, minimum), new CommandSchemaGuard(this, this), waiting, null!, null!, null!);
-        var admissions = new AdmissionService(this, people, new NoKnownPeople(), new RequestDefaults(), new AdmissionOptions());
+        var stopped = new FakeTimeProvider();
+        var factClock = new DatabaseClock(stopped);
+        factClock.Observe(database.Now, stopped.GetTimestamp());
+        var admissions = new AdmissionService(
+            this, people, new NoKnownPeople(), new RequestDefaults(), new AdmissionOptions(), clock: factClock);
         Previews = new CreatePreviewService(this, admissions, allowances, minimum, TimeProvider.System);
         creates = new CreateApprovalHandler(
             this, this, admissions, limit!, new InFlightRequests(),

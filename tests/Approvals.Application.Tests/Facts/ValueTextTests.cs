@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Approvals.Domain.Context;
 using Approvals.Facts;
 
 namespace Approvals.Application.Tests.Facts;
@@ -17,7 +18,8 @@ public sealed class ValueTextTests
     [InlineData("\"12,5\"", "EUR", null)]
     [InlineData("null", "EUR", null)]
     [InlineData("[5]", "EUR", null)]
-    public void Money_keeps_every_digit(string value, string? currency, string? text) => ValueText.Money(JsonElement.Parse(value), currency).ShouldBe(text);
+    public void Money_keeps_every_digit(string value, string? currency, string? text) =>
+        ValueFormats.Money(JsonElement.Parse(value), currency).ShouldBe(text);
 
     [Theory]
     [InlineData("1862904", "rows", "1,862,904")]
@@ -25,7 +27,8 @@ public sealed class ValueTextTests
     [InlineData("10418", "orderId", "10418")]
     [InlineData("27017", "server.port", "27017")]
     [InlineData("1e10", "rows", "1e10")]
-    public void Number_is_grouped_unless_it_is_a_name(string number, string name, string text) => ValueText.Number(number, name).ShouldBe(text);
+    public void Number_is_grouped_unless_it_is_a_name(string number, string name, string text) =>
+        ValueFormats.Number(number, name).ShouldBe(text);
 
     [Theory]
     [InlineData("14400000", "4 h")]
@@ -47,7 +50,7 @@ public sealed class ValueTextTests
     [InlineData("\"2027-01-05\"", "5 Jan 2027")]
     [InlineData("\"2027-02-30\"", null)]
     [InlineData("20270105", null)]
-    public void Day_is_written_for_people(string value, string? text) => ValueText.Day(JsonElement.Parse(value)).ShouldBe(text);
+    public void Day_is_written_for_people(string value, string? text) => ValueFormats.Day(JsonElement.Parse(value)).ShouldBe(text);
 
     [Theory]
     [InlineData("\"2026-12-22T04:00:00Z\"", true)]

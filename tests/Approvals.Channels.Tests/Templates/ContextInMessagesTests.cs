@@ -3,10 +3,10 @@ using System.Text.Json;
 using Approvals.Channels.Templates;
 using Approvals.Channels.Tests.Discord;
 using Approvals.Channels.Tests.Support;
+using Approvals.Domain.Context;
 using Approvals.Domain.Highlights;
 using Approvals.Domain.Json;
 using Approvals.Domain.Notifications;
-using Approvals.Facts;
 using Approvals.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -55,7 +55,7 @@ public sealed class ContextInMessagesTests
             ShouldShowList(text, ListsOfPairs[JsonSerializer.Serialize(JsonElement.Parse(pair.After))]);
         foreach (var row in pair.Rows.Except(inLists)
             .Where(row => row.Now is not null && !row.Name.StartsWith("k0", StringComparison.Ordinal)))
-            text.ShouldContain($"{row.Name}: {(row.Now!.All(char.IsAsciiDigit) ? ValueText.Number(row.Now!, row.Name) : row.Now)}");
+            text.ShouldContain($"{row.Name}: {(row.Now!.All(char.IsAsciiDigit) ? ValueFormats.Number(row.Now!, row.Name) : row.Now)}");
         foreach (var row in pair.Rows.Where(row => row.Now is null))
             text.Split('\n').ShouldAllBe(line => !line.StartsWith($"{row.Name}: ", StringComparison.Ordinal));
 

@@ -1,6 +1,8 @@
 using System.Text.Json;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Conditions;
+using Approvals.Domain.Context;
+using Approvals.Domain.Highlights;
 
 namespace Approvals.Domain.Tests.Audit;
 
@@ -233,6 +235,8 @@ public sealed class ChainTests
         ChainVerifier.ApprovalFault(rows, approval with { Decision = approval.Decision with { Reason = "Never said" } }).ShouldBe(Different("decision"));
         ChainVerifier.ApprovalFault(rows, approval with { EscalationLevel = 1, Comments = [] }).ShouldBe(Different("comments, escalation level"));
         ChainVerifier.ApprovalFault(rows, approval with { Request = approval.Request with { AutoApprove = new Condition { Path = "amount" } } }).ShouldBe(Different("policy"));
+        var relabeled = approval.Request with { Form = [new FieldFormat("/amount", HighlightKind.Money) { Currency = "JPY" }] };
+        ChainVerifier.ApprovalFault(rows, approval with { Request = relabeled }).ShouldBe(Different("form"));
 
         static string Different(string members) => $"The approval's stored state does not match its events. Fields that differ: {members}.";
     }

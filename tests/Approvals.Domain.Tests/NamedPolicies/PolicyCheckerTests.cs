@@ -101,7 +101,7 @@ public sealed class PolicyCheckerTests
     [InlineData("{'path':'/cost','op':'in','value':[1,'2']}", "never-comparable", "is unknown whenever it is not true")]
     [InlineData("{'path':'/cost','op':'contains','value':1}", "never-comparable", "Use eq or in.")]
     [InlineData("{'path':'/urgent','op':'eq','value':'true'}", "never-comparable", "true or false without quotes")]
-    [InlineData("{'path':'/a~1b','op':'ge','value':'2030-01-31'}", "never-comparable", "RFC 3339")]
+    [InlineData("{'path':'/a~1b','op':'ge','value':'31.01.2030'}", "never-comparable", "RFC 3339")]
     [InlineData("{'path':'/env/name','op':'exists'}", "never-comparable", "is always false")]
     [InlineData("{'some':'/env','where':{'path':'/x','op':'exists'}}", "never-comparable", "not an object or a list")]
     [InlineData("{'path':'/Cost','op':'gt','value':1}", "unknown-form-field", "Did you mean cost?")]
@@ -130,7 +130,7 @@ public sealed class PolicyCheckerTests
 
     [Theory]
     [InlineData("{'path':'/amount','op':'gt','value':'10000'}")]
-    [InlineData("{'some':'/items','where':{'not':{'path':'/day','op':'le','value':'2030-01-31'}}}")]
+    [InlineData("{'some':'/items','where':{'not':{'path':'/day','op':'le','value':'31.01.2030'}}}")]
     public void Ordering_against_a_string_that_is_not_a_timestamp_is_never_comparable(string condition) =>
         Codes(Everywhere(condition)).ShouldBe(["never-comparable", "never-comparable", "never-comparable"]);
 
@@ -184,7 +184,7 @@ public sealed class PolicyCheckerTests
     [InlineData("{'claim':'/run_attempt','op':'gt','value':'1'}", "a string that has no order")]
     [InlineData("{'claim':'/runner_id','op':'eq','value':'1'}", "send runner_id as a number")]
     [InlineData("{'some':'/a','where':{'claim':'/actor_id','op':'eq','value':1}}", "send actor_id as a string")]
-    [InlineData("{'claim':'/custom','op':'gt','value':'1'}", "only numbers and RFC 3339 timestamps")]
+    [InlineData("{'claim':'/custom','op':'gt','value':'1'}", "only numbers, dates and RFC 3339 timestamps")]
     public void Claim_that_is_compared_with_the_wrong_type_is_never_comparable(string condition, string problem)
     {
         var warnings = Check(Everywhere(condition));

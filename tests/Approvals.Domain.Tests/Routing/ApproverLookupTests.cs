@@ -26,7 +26,8 @@ public sealed class ApproverLookupTests
     [InlineData("{'projectName':'\\u0301shop'}", "group:platform")]
     [InlineData("{'projectName':'shop\\n'}", "group:platform")]
     [InlineData("{'projectName':''}", "group:platform")]
-    [InlineData("{'projectName':7}", "group:platform")]
+    [InlineData("{'projectName':7}", "group:owners-of-e7")]
+    [InlineData("{'projectName':7.5}", "group:platform")]
     [InlineData("{'projectName':['shop']}", "group:platform")]
     [InlineData("{'projectname':'shop'}", "group:platform")]
     public void Context_value_cannot_leave_the_prefix_of_its_group(string context, string expected) =>

@@ -55,8 +55,16 @@ public sealed class OlderNodeCompletenessTests
         .. ConditionFields("stages.anyOf.when"),
     ];
 
+    private static readonly string[] FactFields =
+    [
+        "everyone", "timeZone", "form.currency",
+        "autoApprove.fact", "autoReject.when.fact", "stages.when.fact", "stages.rules.when.fact", "stages.anyOf.when.fact",
+        "examples.at", "examples.initiator.name", "examples.initiator.groups", "examples.votes.name", "examples.votes.groups",
+    ];
+
     private static readonly Dictionary<string, NewFeature> GuardedFields =
         new(RoutingFields.Select(field => KeyValuePair.Create(field, NewFeature.Routing))
+            .Concat(FactFields.Select(field => KeyValuePair.Create(field, NewFeature.Facts)))
             .Concat(AlternativeFields.Select(field => KeyValuePair.Create(field, NewFeature.Alternatives))), StringComparer.Ordinal)
         {
             ["redeemCauses"] = NewFeature.RedeemCauses,
@@ -125,6 +133,14 @@ public sealed class OlderNodeCompletenessTests
             refused.ShouldBe(expected, $"Return the feature of {field} from RequiredSchema.Of for a request.");
         }
     }
+
+    [Theory]
+    [InlineData("{'form':[{'name':'day','type':'date'}]}")]
+    [InlineData("{'form':[{'name':'receipt','type':'link'}]}")]
+    [InlineData("{'autoApprove':{'path':'/day','op':'ge','value':{'now':'P14D'}}}")]
+    [InlineData("{'autoApprove':{'path':'/day','op':'ge','value':'2027-01-01'}}")]
+    public void New_value_of_an_existing_field_excludes_older_nodes(string policy) =>
+        RequiredSchema.Of(PolicyExample.Parse(policy)).First().Feature.ShouldBe(NewFeature.Facts);
 
     [Fact]
     public void Policy_is_guarded_for_each_of_its_features()

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Approvals.Domain;
+using Approvals.Domain.Creation;
 using Approvals.Domain.Json;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
@@ -44,7 +45,8 @@ internal sealed record PolicyExample(string Template, ReplayDecision Replay)
     public static ApprovalRequest Admit(PolicyDocument document)
     {
         var job = Requester with { Workload = new Workload("https://issuer.test", Request.Context!, "run") };
-        return Admission.Of(Request, job, new PolicySet([Named(document)]), new RequestDefaults()).Request.ShouldNotBeNull();
+        var starters = new Starters(job, null) { Facts = new(DateTimeOffset.UnixEpoch, new(Principal.User("ivy"), Groups: [])) };
+        return Admission.Of(Request, starters, new PolicySet([Named(document)]), new RequestDefaults(), false).Request.ShouldNotBeNull();
     }
 
     private PolicyDocument Variant(int index)

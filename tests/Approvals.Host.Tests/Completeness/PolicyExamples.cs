@@ -27,6 +27,7 @@ internal static class PolicyExamples
         ("where", $"{{'some':'/ones','where':<{IsTwo}|{IsOne}>}}"),
         ("path", "{'path':<'/two'|'/one'>,'op':'eq','value':1}"),
         ("claim", "{'claim':<'/two'|'/one'>,'op':'eq','value':1}"),
+        ("fact", "{'fact':<'/initiator/groups'|'/initiator/name'>,'op':'contains','value':'ivy'}"),
         ("op", "{'path':'/one','op':<'ne'|'eq'>,'value':1}"),
         ("value", "{'path':'/one','op':'eq','value':<2|1>}"),
     ];
@@ -47,6 +48,11 @@ internal static class PolicyExamples
         ("name", "{'name':<'Small'|'Large'>,'expect':{'status':'pending'}}"),
         ("context", "{'name':'Small','context':{'amount':<1|2>},'expect':{'status':'pending'}}"),
         ("claims", "{'name':'Small','claims':{'ref':<'main'|'fix'>},'expect':{'status':'pending'}}"),
+        ("at", "{'name':'Small','at':<'2027-01-04T09:00:00Z'|'2027-01-05T09:00:00Z'>,'expect':{'status':'pending'}}"),
+        ("initiator.name", "{'name':'Small','initiator':{'name':<'ann'|'bob'>},'expect':{'status':'pending'}}"),
+        ("initiator.groups", "{'name':'Small','initiator':{'name':'ann','groups':[<'dev'|'ops'>]},'expect':{'status':'pending'}}"),
+        ("votes.name", "{'name':'Small','votes':[{'name':<'ann'|'bob'>}],'expect':{'status':'approved'}}"),
+        ("votes.groups", "{'name':'Small','votes':[{'name':'ann','groups':[<'dev'|'ops'>]}],'expect':{'status':'approved'}}"),
         ("expect.status", "{'name':'Small','expect':{'status':<'pending'|'approved'>}}"),
         ("expect.stages", "{'name':'Small','expect':{'status':'pending','stages':[<'Legal'|'Security'>]}}"),
         ("expect.approvers", "{'name':'Small','expect':{'status':'pending','approvers':[<'user:ann'|'manager'>]}}"),
@@ -64,6 +70,9 @@ internal static class PolicyExamples
     [
         ("description", "{'description':<'Refunds'|'Deployments'>}", NoEffect),
         ("requesters", "{'requesters':[<'service:ci'|'service:shop'>]}", NotSimulated),
+        ("everyone", "{'requesters':['service:ci'],'everyone':<false|true>}", NotSimulated),
+        ("timeZone", "{'timeZone':<'UTC'|'Europe/Berlin'>,'autoApprove':{'fact':'/time/hour','op':'eq','value':1}}", Reported),
+        ("form.currency", "{'form':[{'name':'amount','type':'money','currency':<'EUR'|'USD'>}]}", NoEffect),
         ("audiences", "{'audiences':[<'vault'|'aws'>]}", NotSimulated),
         ("redeemCauses", "{'redeemCauses':[<'votes'|'auto'>]}", NotSimulated),
         ("requireInitiator", "{'requireInitiator':<false|true>}", Reported),
@@ -110,6 +119,7 @@ internal static class PolicyExamples
 
     /// <summary>The JSON path of each field without list indexes, such as <c>stages.rules.min</c>.</summary>
     public static IEnumerable<string> Fields => FieldsOf(typeof(PolicyDocument), [])
+        .Where(path => path != "inputs.currency") // Only a form can have a money field.
         .Where(path => !Metadata.Contains(path.Split('.')[0], StringComparer.Ordinal));
 
     public static PolicyExample For(string field) => All

@@ -61,7 +61,8 @@ public sealed class PickerTests(PickerSite team) : IClassFixture<PickerSite>
     {
         var editor = await team.Olga.GetAsync("/new-policy");
         var review = await team.Olga.SubmitAsync(
-            editor, "/new-policy", ("name", "bare"), ("approvers-0", "Security\nsecurty\nann@example.com"), ("action", "review"));
+            editor, "/new-policy", ("name", "bare"), ("audience", "unlisted"),
+            ("approvers-0", "Security\nsecurty\nann@example.com"), ("action", "review"));
         review.VisibleText().ShouldContain("Ann Lee (ann@example.com)");
         review.VisibleText().ShouldContain("Warning: securty isn't a known user. Did you mean group:security?");
 

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.Json.Nodes;
 using Approvals.Host.Configuration;
 using Approvals.Host.Operations.Commands;
 using Approvals.Host.Tests.EndToEnd;
@@ -52,6 +53,24 @@ public sealed class PolicyWarningTests : IDisposable
 
         await directory.CreateGroupAsync("builders");
         (await PageAsync(service, Root)).ShouldNotContain(MissingGroup + "group:builders");
+    }
+
+    [Fact]
+    public async Task Lookup_gets_a_warning_until_a_group_has_its_prefix()
+    {
+        const string Warning = "but no known group does";
+        var database = $"Data Source={Path.Combine(folder.FullName, "approvals.db")}";
+        await using var service = new Service("sqlite", database, ("Auth:Scim:Token", ScimClient.Token));
+        var directory = new ScimClient(service.Client);
+        await directory.CreateGroupAsync("owners-billing");
+        var policy = JsonNode.Parse("""{"stages":[{"rules":[{"from":["group:owner-{/project}"],"fallback":["group:platform"]}]}]}""");
+
+        (await service.SendAsync(Root, HttpMethod.Put, "/api/policies/agents", policy)).Expect(201).Text.ShouldContain(Warning);
+        (await DoctorAsync(database)).ShouldContain(Warning);
+        (await PageAsync(service, Root)).ShouldContain(Warning);
+
+        await directory.CreateGroupAsync("Owner-42");
+        (await PageAsync(service, Root)).ShouldNotContain(Warning);
     }
 
     private static async Task<string> PageAsync(Service service, User user) => WebUtility.HtmlDecode((await service.GetAsync(user, "/policies/agents")).Expect(200).Text);

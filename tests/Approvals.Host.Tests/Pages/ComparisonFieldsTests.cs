@@ -25,6 +25,10 @@ public sealed class ComparisonFieldsTests
     [InlineData("tag", "in", "1, a", "", "[\"1\",\"a\"]")]
     [InlineData("version", "startsWith", "1", "", "\"1\"")]
     [InlineData("at", "gt", "2026-01-01T00:00:00Z", "", "\"2026-01-01T00:00:00Z\"")]
+    [InlineData("at", "gt", "2026-01-01", "", "\"2026-01-01\"")]
+    [InlineData("at", "lt", "14", "P#D", """{"now":"P14D"}""")]
+    [InlineData("at", "eq", "14", "P#D", null)]
+    [InlineData("at", "lt", "-14", "P#D", null)]
     [InlineData("amount", "gt", "10,000", "", null)]
     [InlineData("cost/day", "eq", "many", "", null)]
     [InlineData("urgent", "eq", "yes", "", null)]
@@ -43,7 +47,7 @@ public sealed class ComparisonFieldsTests
     [InlineData("cost/day", "1", """{"claim":"/cost/day","op":"eq","value":"1"}""")]
     public void Claim_is_compared_as_text_and_is_not_a_form_field(string field, string value, string json)
     {
-        var fields = new ComparisonFields(field, "eq", value, "") { IsClaim = true };
+        var fields = new ComparisonFields(field, "eq", value, "") { Source = ComparisonFields.Claim };
 
         PolicyJson.WriteCompact(fields.ToCondition(Form).Condition).ShouldBe(json);
     }
@@ -64,6 +68,14 @@ public sealed class ComparisonFieldsTests
     [InlineData("""{"path":"/a","op":"eq","value":"x\ny"}""", false)]
     [InlineData("""{"path":"/a","op":"eq","value":null}""", false)]
     [InlineData("""{"path":"","op":"contains","value":"x"}""", false)]
+    [InlineData("""{"fact":"/time/hour","op":"ge","value":18}""", true)]
+    [InlineData("""{"not":{"fact":"/time/weekday","op":"in","value":["sat","sun"]}}""", true)]
+    [InlineData("""{"not":{"fact":"/initiator/groups","op":"contains","value":"group:leads"}}""", true)]
+    [InlineData("""{"path":"/a","op":"ge","value":{"now":"-P1Y"}}""", true)]
+    [InlineData("""{"path":"/a","op":"lt","value":{"now":"P1DT2H"}}""", false)]
+    [InlineData("""{"some":"/files","where":{"path":"","op":"startsWith","value":"db/"}}""", true)]
+    [InlineData("""{"every":"/files","where":{"path":"","op":"startsWith","value":"db/"}}""", false)]
+    [InlineData("""{"some":"/items","where":{"path":"/kind","op":"eq","value":"book"}}""", false)]
     public void Condition_is_shown_as_a_comparison_only_if_that_keeps_it_unchanged(string json, bool isComparison)
     {
         var fields = ConditionFields.Of(PolicyJson.ReadPart<Condition>(json)!, Form);

@@ -31,7 +31,7 @@ public sealed class PolicyEditorFormTests(SharedBrowserTestHost shared)
     public async Task Moved_stage_keeps_its_complex_condition_and_further_rules()
     {
         using var editor = await OpenAsync("form-move", $"'stages':[{Support},{Cfo},{Legal}]");
-        editor.Text.ShouldContain("also requires 2 people from risk");
+        (editor.ValueOf("approvers-2-0-1"), editor.ValueOf("min-2-0-1")).ShouldBe(("group:risk", "2"));
         editor.Text.ShouldContain("Applies when a is present or b is one of [1,\"x\"]");
 
         await editor.ClickAsync("up-stage:2");

@@ -59,7 +59,8 @@ public sealed class PolicyEditorTests(SharedBrowserTestHost shared)
         refused.VisibleText().ShouldContain("infra/policies/edit-race.yaml");
         FormFields.AllOf(refused.Text, editor).ShouldContain(("description", "Mine"));
         ((string?)(await PolicyAsync(root, "edit-race"))["description"]).ShouldBe("Theirs");
-        (await root.SubmitAsync(await root.GetAsync("/new-policy"), "/new-policy", ("name", "edit-race"), ("action", "review"))).Status.ShouldBe(409);
+        (string, string)[] namesake = [("name", "edit-race"), ("audience", "unlisted"), ("action", "review")];
+        (await root.SubmitAsync(await root.GetAsync("/new-policy"), "/new-policy", namesake)).Status.ShouldBe(409);
     }
 
     [Theory]

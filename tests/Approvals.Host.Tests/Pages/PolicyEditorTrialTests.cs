@@ -43,6 +43,36 @@ public sealed class PolicyEditorTrialTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
+    public async Task Time_and_initiator_are_tried_and_kept_in_an_example()
+    {
+        const string Stages = "'stages':[{'rules':[{'min':1}]},{'name':'Late','rules':[{'min':1}]},{'name':'Second','rules':[{'min':1}]}]";
+        using var editor = await EditorSession.OpenAsync(shared.Site, "try-facts", Stages);
+        await editor.ClickAsync("add-condition:1");
+        await editor.ClickAsync("add-condition:2", ("when-source-1", "/time/hour"), ("when-op-1", "ge"), ("when-value-1", "18"));
+        await editor.ClickAsync("review", ("when-source-2", "/initiator/groups"), ("when-op-2", "notContains"), ("when-value-2", "leads"));
+        editor.Text.ShouldContain("Time zone:");
+        (string Time, string Groups, string Result)[] cases =
+        [
+            ("2027-03-28T02:30", "", "Enter a time that exists"),
+            ("0001-01-01T00:00", "", "Enter a time that exists"),
+            ("2027-03-29T17:59", "dev", "Late Doesn't apply.*Second Asked"),
+            ("2027-03-29T18:00", "dev, leads", "Late Asked.*Second Doesn't apply"),
+        ];
+
+        foreach (var (time, groups, result) in cases)
+        {
+            await editor.ClickAsync(
+                "try-context", ("timeZone", "Europe/Berlin"), ("try-time", time), ("try-initiator", "lea"), ("try-groups", groups));
+            editor.Text.ShouldMatch(result);
+        }
+
+        await editor.ClickAsync("keep-example");
+        editor.ValueOf("json")!.ShouldContain("2027-03-29T18:00:00+02:00");
+        await editor.SaveAsync();
+        await editor.ShouldHaveStoredAsync("timeZone", "'Europe/Berlin'");
+    }
+
+    [Fact]
     public async Task Sample_claims_are_tried_and_stay_in_the_form()
     {
         using var editor = await EditorSession.OpenAsync(shared.Site, "try-claims", "'autoApprove':{'claim':'/ref','op':'eq','value':'a'}");
@@ -71,6 +101,21 @@ public sealed class PolicyEditorTrialTests(SharedBrowserTestHost shared)
         await editor.ClickAsync("try-context", ("enforceForm", "true"), ("try-context", """{"db":"A"}"""));
 
         editor.Text.ShouldMatch("would be refused.*db: Must be one of: a");
+    }
+
+    [Fact]
+    public async Task Review_gives_no_total_for_a_change_of_requesters()
+    {
+        using var editor = await EditorSession.OpenAsync(shared.Site, "try-total", "'approvers':['user:sue']");
+        using var rita = await shared.Site.SignedInAsync("try-total@company.com", "requester");
+        (await rita.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Refund" })).Status.ShouldBe(201);
+
+        await editor.ClickAsync("review");
+        editor.Text.ShouldContain("0 of 1 past request");
+
+        await editor.ClickAsync("review", ("requesters", "service:other"));
+        editor.Text.ShouldContain("This version changes who can request.");
+        editor.Text.ShouldNotContain("of 1 past request");
     }
 
     [Fact]

@@ -36,7 +36,7 @@ public sealed class PolicyPageTests(SharedBrowserTestHost shared)
         var first = await root.TextAsync("/policies/words?version=1");
         first.ShouldContain("Who approves 2 people from security and 1 person from legal");
         first.ShouldContain("If there's no decision within 30 min, the request is rejected.");
-        first.ShouldContain("Only words and group:words-*. A requester listed here can use only the policies that list it.");
+        first.ShouldContain("Only words and group:words-*. A listed requester can use only the policies that list it and, if it's a");
         var chips = (await root.GetAsync("/policies/words?version=1")).Text;
         foreach (var (kind, name) in new[] { ("group", "security"), ("group", "legal"), ("service", "words") })
             chips.ShouldContain($"aria-label=\"{kind}\"></span><bdi class=\"who\" title=\"{kind}:{name}\">{name}</bdi>");
@@ -44,13 +44,13 @@ public sealed class PolicyPageTests(SharedBrowserTestHost shared)
         first.ShouldContain("An approval can be redeemed only if its cause is votes or override.");
         first.ShouldContain("This isn't the latest version.");
         var newest = await root.TextAsync("/policies/words");
-        newest.ShouldMatch("Who approves ann@company.com Who can request Only words. [^.]*. Time to decide There is no deadline.");
+        newest.ShouldMatch("Who can request Only words. [^.]*. Who approves ann@company.com Time to decide There is no deadline.");
         newest.ShouldMatch(@"Time to decide\s+timeoutMs\s*30 min\s*→\s*never");
         newest.ShouldMatch(@"Stages\s*not set\s*Before:\s*2 people from security and 1 person from legal");
         newest.ShouldMatch(@"Audiences\s*vault\s*→\s*not set");
         newest.ShouldMatch(@"Requesters\s*group:words-\* removed");
         newest.ShouldMatch("Version 2 by root-words");
-        (await root.TextAsync("/policies")).ShouldMatch(@"words (user:)?ann(@company\.com)? words No deadline");
+        (await root.TextAsync("/policies")).ShouldMatch(@"words words (user:)?ann(@company\.com)? No deadline");
 
         (await root.CallAsync(HttpMethod.Delete, "/api/policies/words")).Status.ShouldBe(204);
         (await root.TextAsync("/policies/words")).ShouldContain("This policy has been deleted and can't be used for new requests.");

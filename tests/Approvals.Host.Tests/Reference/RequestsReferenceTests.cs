@@ -53,10 +53,10 @@ public sealed class RequestsReferenceTests
     [
         ("eq", "The value equals `value`. Arrays and objects are compared as a whole."),
         ("ne", "The value has the same type as `value` but does not equal it."),
-        ("lt", "The number or timestamp is less than `value`."),
-        ("le", "The number or timestamp is less than or equal to `value`."),
-        ("gt", "The number or timestamp is greater than `value`."),
-        ("ge", "The number or timestamp is greater than or equal to `value`."),
+        ("lt", "The number, date or timestamp is less than `value`."),
+        ("le", "The number, date or timestamp is less than or equal to `value`."),
+        ("gt", "The number, date or timestamp is greater than `value`."),
+        ("ge", "The number, date or timestamp is greater than or equal to `value`."),
         ("in", "The value equals an element of the array `value`."),
         ("contains", "The string contains `value`, or the array has an element that equals `value`."),
         ("startsWith", "The string starts with `value`."),
@@ -98,16 +98,19 @@ public sealed class RequestsReferenceTests
             ("input", Table<InputSpec>(
                 ("name", "The unique key of the value in `decision.inputs`."),
                 ("label", "The label on the form."),
-                ("type", "One of `string`, `number`, `boolean`, `choice`. Defaults to `string`."),
+                ("type", "One of `string`, `number`, `boolean`, `choice`. Defaults to `string`. "
+                    + "A [request form](../rules/policies.md#request-forms) also has `money`, `date` and `link`."),
                 ("pattern", "A regular expression that a `string` value must match."),
                 ("choices", "The allowed values of a `choice`."),
                 ("required", "Whether approvers must provide a value. Defaults to `false`."),
-                ("default", "The value that prefills the form, written as a string, such as `\"12.5\"` or `\"true\"`. It must be valid for the input."))),
+                ("default", "The value that prefills the form, written as a string, such as `\"12.5\"` or `\"true\"`. It must be valid for the input."),
+                ("currency", "The currency of a `money` field, such as `EUR`."))),
             ("condition", Table<Condition>(
                 ("path", "A JSON Pointer to a value in the context."),
                 ("claim", "A JSON Pointer to a [verified claim](../rules/routing.md#conditions-on-claims) of the workload token. "
                     + "Use it instead of `path`."),
-                ("op", "The operator that compares the value at `path` or `claim` with `value`."),
+                ("fact", "A [fact](#facts) that the server knows, such as `/time/hour`. Use it instead of `path`."),
+                ("op", "The operator that compares the value at `path`, `claim` or `fact` with `value`."),
                 ("value", "The value to compare with."),
                 ("all", "True if all of these conditions are true, and false if any is false."),
                 ("any", "True if any of these conditions is true, and false if all are false."),

@@ -10,7 +10,7 @@ namespace Approvals.Domain.NamedPolicies.Checks;
 /// <summary>Finds the comparisons in one condition that can never be evaluated, or that disagree with the form or a claim.</summary>
 /// <param name="path">The policy field that holds the condition.</param>
 /// <param name="ifUnknown">A sentence about the effect of an unknown comparison in that field.</param>
-internal sealed class ComparisonChecks(string policy, IReadOnlyList<InputDefinition> form, string path, string ifUnknown)
+internal sealed class ComparisonChecks(NamedPolicy policy, IReadOnlyList<InputDefinition> form, string path, string ifUnknown)
 {
     /// <summary>The most values of one <c>in</c> list that get a warning.</summary>
     private const int MaxMissingChoices = 10;
@@ -29,7 +29,7 @@ internal sealed class ComparisonChecks(string policy, IReadOnlyList<InputDefinit
         return [.. approval, .. rejections, .. stages, .. rules];
 
         IEnumerable<PolicyWarning> Check(Condition? condition, string field, string effect) =>
-            condition is null ? [] : new ComparisonChecks(policy.Name, form, field, effect).In(condition, isInList: false);
+            condition is null ? [] : new ComparisonChecks(policy, form, field, effect).In(condition, isInList: false);
     }
 
     private IEnumerable<PolicyWarning> In(Condition condition, bool isInList)
@@ -38,6 +38,9 @@ internal sealed class ComparisonChecks(string policy, IReadOnlyList<InputDefinit
             return parts.SelectMany(part => In(part, isInList));
         if (condition.Not is { } not)
             return In(not, isInList);
+        // Validation has already refused a fact that cannot be compared.
+        if (condition.Fact is not null)
+            return [];
         if (condition.Claim is { } claim)
             return AgainstClaimType(condition, claim) is { } mismatch ? [mismatch] : UnorderedText(condition);
         // Paths inside a list condition are relative to the entry, so they do not name form fields.
@@ -49,11 +52,13 @@ internal sealed class ComparisonChecks(string policy, IReadOnlyList<InputDefinit
 
     private IEnumerable<PolicyWarning> UnorderedText(Condition leaf)
     {
-        if (IsOrdering(leaf) && leaf.Value!.Parse() is { ValueKind: JsonValueKind.String } operand && !IsTimestamp(operand.GetString()!))
+        if (leaf.OrdersByDate() && !policy.UsesFacts)
+            yield return NeverComparable(leaf, "dates have no order in a version that was saved before 0.5.0", "Save a new version.");
+        if (leaf.IsOrdering() && leaf.Value!.Parse() is { ValueKind: JsonValueKind.String } operand && !IsTime(operand.GetString()!))
         {
             yield return NeverComparable(
                 leaf,
-                "only numbers and RFC 3339 timestamps have an order",
+                "only numbers, dates and RFC 3339 timestamps have an order",
                 "Write a number without quotes, write a timestamp such as 2030-01-31T09:00:00Z, or list the values with in.");
         }
     }
@@ -64,7 +69,7 @@ internal sealed class ComparisonChecks(string policy, IReadOnlyList<InputDefinit
             return null;
         var isString = type == JsonValueKind.String;
         var reason = $"CI platforms send {ConditionText.NameOf(claim)} as {(isString ? "a string" : "a number")}";
-        if (isString && IsOrdering(leaf))
+        if (isString && leaf.IsOrdering())
             return NeverComparable(leaf, $"{reason} that has no order", "Compare it as a string, with eq, ne, in or matches.");
         var operands = PolicyLeaf.OperandsOf(leaf);
         if (operands.TrueForAll(operand => operand.ValueKind == type))
@@ -100,10 +105,14 @@ internal sealed class ComparisonChecks(string policy, IReadOnlyList<InputDefinit
         var isEquality = leaf.Op is "eq" or "ne" or "in";
         if (!isEquality && !SupportsOperator(field, leaf))
         {
-            var remedy = IsOrdering(leaf) ? "Change the field's type to number, or use eq or in." : "Use eq or in.";
+            var remedy = leaf.IsOrdering() ? "Change the field's type to number, or use eq or in." : "Use eq or in.";
             return [NeverComparable(leaf, $"{leaf.Op} cannot compare the form field {field.Name}, which is {TypeOf(field)}", remedy)];
         }
 
+        if (RelativeTime.Of(leaf) is not null && field.Type is not (InputType.Number or InputType.Money))
+            return [];
+        if (field.Type == InputType.Date && leaf.IsOrdering() && !leaf.OrdersByDate())
+            return [NeverComparable(leaf, $"the form field {field.Name} is a date", $"Compare with {ExampleOf(field)}.")];
         if (!operands.TrueForAll(operand => HasType(operand, field)))
         {
             var remedy = $"Compare with {ExampleOf(field)}, or change the field's type.";
@@ -111,7 +120,7 @@ internal sealed class ComparisonChecks(string policy, IReadOnlyList<InputDefinit
             return [NeverComparable(leaf, $"the form field {field.Name} is {TypeOf(field)}", remedy, result)];
         }
 
-        if (field.Type != InputType.Choice || IsOrdering(leaf))
+        if (field.Type != InputType.Choice || leaf.IsOrdering())
             return [];
         return isEquality ? MissingChoices(field, operands) : UnmatchedChoices(leaf, field);
     }
@@ -156,7 +165,8 @@ internal sealed class ComparisonChecks(string policy, IReadOnlyList<InputDefinit
             : $"{Subject(condition)} {result ?? "is always unknown"}, because {reason}. {ifUnknown}",
         remedy);
 
-    private PolicyWarning Warning(string code, string problem, string remedy) => new(policy, problem, remedy) { Code = code, Path = path };
+    private PolicyWarning Warning(string code, string problem, string remedy) =>
+        new(policy.Name, problem, remedy) { Code = code, Path = path };
 
     private string Subject(Condition condition) => $"In {path}, “{Shortened(ConditionText.Of(condition))}”";
 
@@ -168,37 +178,38 @@ internal sealed class ComparisonChecks(string policy, IReadOnlyList<InputDefinit
 
     private static string Shortened(string text) => ConditionText.Shortened(text);
 
-    private static bool IsOrdering(Condition leaf) => leaf.Op is "lt" or "le" or "gt" or "ge";
-
-    private static bool IsTimestamp(string text) => Rfc3339Time.Compare(text, text) is not null;
+    private static bool IsTime(string text) => Rfc3339Time.Compare(text, text) is not null || CalendarDate.Parse(text) is not null;
 
     private static bool SupportsOperator(InputDefinition field, Condition leaf) => field.Type switch
     {
-        InputType.Number => IsOrdering(leaf),
+        InputType.Number or InputType.Money => leaf.IsOrdering(),
         InputType.Boolean => false,
-        InputType.Choice => !IsOrdering(leaf) || field.Choices!.Any(IsTimestamp),
+        InputType.Choice => !leaf.IsOrdering() || field.Choices!.Any(IsTime),
+        InputType.Link => !leaf.IsOrdering(),
         _ => true,
     };
 
     private static bool HasType(JsonElement operand, InputDefinition field) => field.Type switch
     {
-        InputType.Number => operand.ValueKind == JsonValueKind.Number,
+        InputType.Number or InputType.Money => operand.ValueKind == JsonValueKind.Number,
         InputType.Boolean => operand.ValueKind is JsonValueKind.True or JsonValueKind.False,
         _ => operand.ValueKind == JsonValueKind.String,
     };
 
     private static string TypeOf(InputDefinition field) => field.Type switch
     {
-        InputType.Number => "a number",
+        InputType.Number or InputType.Money => "a number",
         InputType.Boolean => "a boolean",
         InputType.Choice => "a choice of strings",
+        InputType.Date => "a date",
         _ => "a string",
     };
 
     private static string ExampleOf(InputDefinition field) => field.Type switch
     {
-        InputType.Number => "a number without quotes",
+        InputType.Number or InputType.Money => "a number without quotes",
         InputType.Boolean => "true or false without quotes",
+        InputType.Date => "a date such as \"2030-01-31\"",
         _ => "a string in quotes",
     };
 }

@@ -13,6 +13,8 @@ internal static partial class PartialMatchCheck
 
     private static PolicyWarning? In(PolicyLeaf leaf)
     {
+        if (FactOperands.ComparesPrincipals(leaf.Condition))
+            return null;
         if (leaf.Condition.Op == "runsOnly")
             return leaf.RelaxesIfTrue ? Launchers.Check(leaf) : DenyList(leaf);
         if (leaf.Condition.Op is not ("startsWith" or "contains" or "matches") || leaf.Texts.FirstOrDefault() is not { } text)

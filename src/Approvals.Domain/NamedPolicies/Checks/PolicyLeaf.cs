@@ -7,7 +7,7 @@ namespace Approvals.Domain.NamedPolicies.Checks;
 /// <summary>One comparison of a policy, with the effect that it has there.</summary>
 /// <param name="Field">The policy field that holds the condition, such as <c>stages[1].when</c>.</param>
 /// <param name="RelaxesIfTrue">True if a true comparison leads toward approval: it approves, skips a stage or avoids a rejection.</param>
-/// <param name="Pointer">The compared path or claim. For a list entry that is compared as a whole, the path of the list.</param>
+/// <param name="Pointer">The compared path, claim or fact. For a list entry that is compared as a whole, the path of the list.</param>
 internal sealed record PolicyLeaf(string Policy, string Field, Condition Condition, bool RelaxesIfTrue, string Pointer)
 {
     public ValueKind Kind => Condition.Claim is null ? ValueKinds.Of(Pointer) : ValueKind.Other;
@@ -37,7 +37,7 @@ internal sealed record PolicyLeaf(string Policy, string Field, Condition Conditi
                 return parts.SelectMany(part => In(part, field, relaxesIfTrue, list));
             if (condition.Not is { } not)
                 return In(not, field, !relaxesIfTrue, list);
-            var written = condition.Claim ?? condition.Path ?? condition.Some ?? condition.Every!;
+            var written = condition.Fact ?? condition.Claim ?? condition.Path ?? condition.Some ?? condition.Every!;
             var leaf = new PolicyLeaf(policy.Name, field, condition, relaxesIfTrue, written.Length == 0 ? list : written);
             return In(condition.Where, field, relaxesIfTrue, leaf.Pointer).Prepend(leaf);
         }

@@ -17,7 +17,7 @@ public static class StageChecks
         var terms = policy.Terms();
         foreach (var (index, stage) in terms.Stages.Index())
         {
-            if (HasGapBetweenAlternatives(stage))
+            if (HasGapBetweenAlternatives(policy, stage))
                 yield return NoAlternativeApplies(policy, stage, index);
             foreach (var set in (stage.AnyOf ?? []).Index().Where(set => set.Item.Count > 1 && HasMixedConditions(set.Item)))
                 yield return AlternativeCanShrink(policy, stage, index, set.Index);
@@ -26,7 +26,7 @@ public static class StageChecks
                 if (terms.Escalation.Count > 0)
                     yield return NotEscalated(policy, stage, index);
             }
-            else if (ConditionOf(stage) is { } when && Bypasses(policy.Document, terms, stage, when).ToList() is { Count: > 0 } bypasses)
+            else if (ConditionOf(stage) is { } when && Bypasses(policy, terms, stage, when).ToList() is { Count: > 0 } bypasses)
             {
                 yield return CanBeSkipped(policy, stage, index, bypasses);
             }
@@ -34,14 +34,11 @@ public static class StageChecks
     }
 
     /// <summary>A table of signing limits has no row for an amount above the highest limit.</summary>
-    private static bool HasGapBetweenAlternatives(Stage stage)
+    private static bool HasGapBetweenAlternatives(NamedPolicy policy, Stage stage)
     {
         if (stage.Rules.Count < 2 || stage.Rules.Any(rule => rule.When is null))
             return false;
-        var conditions = stage.Rules.Select(rule => rule.When!).ToList();
-        var opposites = conditions.ConvertAll(condition => new Condition { Not = condition });
-        var given = stage.When is { } own ? opposites.Append(own) : opposites;
-        return !given.Any(premise => opposites.Exists(opposite => ConditionProof.Excludes(premise, opposite)));
+        return !ConditionProof.Covers(policy, stage.When, [.. stage.Rules.Select(rule => rule.When!)]);
     }
 
     private static PolicyWarning NoAlternativeApplies(NamedPolicy policy, Stage stage, int index) =>
@@ -73,12 +70,12 @@ public static class StageChecks
         ?? (stage.Rules.Select(rule => rule.When).OfType<Condition>().ToList() is [_, ..] ofRules ? new() { Any = ofRules } : null);
 
     /// <summary>Lists every way around the stage that cannot be ruled out. The model test relies on this list being complete.</summary>
-    private static IEnumerable<string> Bypasses(PolicyDocument document, ApprovalRequest terms, Stage stage, Condition when)
+    private static IEnumerable<string> Bypasses(NamedPolicy policy, ApprovalRequest terms, Stage stage, Condition when)
     {
         var alwaysNeedsVotes = terms.Stages.Any(other => other.IsMandatory && other.AlwaysApplies());
-        if (!alwaysNeedsVotes && document.AutoApprove is { } autoApprove && !ConditionProof.Excludes(autoApprove, when))
+        if (!alwaysNeedsVotes && policy.Document.AutoApprove is { } autoApprove && !ConditionProof.Excludes(policy, autoApprove, when))
             yield return "autoApprove can approve the request first";
-        if (!alwaysNeedsVotes && document.Allowance is not null)
+        if (!alwaysNeedsVotes && policy.Document.Allowance is not null)
             yield return "an allowance can approve the request";
         var outsiders = terms.Escalation.SelectMany(level => level.To).Distinct().ToList();
         outsiders.RemoveAll(target => CountsForAllRules(target, stage));

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.RegularExpressions;
 using Approvals.Common.Terraform;
 using Approvals.Common.Text;
@@ -23,6 +24,8 @@ internal static partial class SuspiciousValueCheck
         {
             if (InPointer(leaf, form) is { } pointer)
                 yield return Warning(leaf, $"the path “{ConditionText.Shortened(leaf.Pointer)}”", pointer);
+            if (!leaf.Condition.IsOrdering() && PolicyLeaf.OperandsOf(leaf.Condition).Exists(IsRelativeTime))
+                yield return Warning(leaf, "the relative time", new Doubt("is compared as a plain object", "Use lt, le, gt or ge."));
             var values = leaf.Texts.Where(text => text.Length <= MaxLength)
                 .Select(text => (Text: text, Doubt: InValue(leaf, text)))
                 .Where(value => value.Doubt is not null);
@@ -33,6 +36,9 @@ internal static partial class SuspiciousValueCheck
 
     private static PolicyWarning Warning(PolicyLeaf leaf, string subject, Doubt doubt) =>
         leaf.Warning(PolicyWarningCodes.SuspiciousValue, $"In {leaf.Field}, {subject} {doubt.Problem}.", doubt.Remedy);
+
+    private static bool IsRelativeTime(JsonElement operand) =>
+        RelativeTime.Of(new Condition { Op = "lt", Value = new(operand.GetRawText()) }) is not null;
 
     private static Doubt? InPointer(PolicyLeaf leaf, HashSet<string> form)
     {

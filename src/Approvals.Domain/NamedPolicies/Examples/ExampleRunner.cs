@@ -1,4 +1,5 @@
 using Approvals.Domain.Conditions;
+using Approvals.Domain.Creation;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -18,35 +19,36 @@ public static class ExampleRunner
         {
             var admission = Admit(policy, example!, defaults);
             var expected = example!.Expect!;
-            var actual = ResultOf(admission.Request, withApprovers: expected.Approvers is not null);
+            var actual = ResultOf(admission.Request, example, withApprovers: expected.Approvers is not null);
             if (!Matches(expected, actual))
             {
                 var problem = $"The example “{example.Name}” expects {expected.Describe()}, but the result is {actual.Describe()}.";
-                errors.Add($"examples[{index}]", string.Join(' ', Reasons(admission).Prepend(problem)));
+                errors.Add($"examples[{index}]", string.Join(' ', Reasons(admission, example).Prepend(problem)));
             }
         }
 
         return errors.ToErrors();
     }
 
-    /// <summary>The expectation that the policy meets for this example's context and claims.</summary>
+    /// <summary>The expectation that the policy meets for this example.</summary>
     public static ExpectationSpec ResultOf(PolicyDocument policy, ExampleSpec example, RequestDefaults defaults) =>
-        ResultOf(Admit(policy, example, defaults).Request, withApprovers: policy.UsesAlternatives());
+        ResultOf(Admit(policy, example, defaults).Request, example, withApprovers: policy.UsesAlternatives());
 
     private static Admission Admit(PolicyDocument document, ExampleSpec example, RequestDefaults defaults)
     {
         var policy = new NamedPolicy("example", 1, document) { UpdatedAt = default, UpdatedBy = PolicyTrial.Requester };
         var workload = example.Claims is { } claims ? PolicyTrial.WorkloadOf(claims) : null;
-        var caller = new Caller(PolicyTrial.Requester, [], Roles.Requester) { Workload = workload };
+        var caller = new Caller(PolicyTrial.RequesterOf(example), [], Roles.Requester) { Workload = workload };
         var draft = new CreateApprovalRequest { Title = "Example", Context = example.Context, Policy = policy.Name };
-        return Admission.Of(draft, caller, new PolicySet([PolicyTrial.ForAnyRequester(policy)]), defaults);
+        var starters = new Starters(caller, null) { Facts = PolicyTrial.FactsOf(example) };
+        return Admission.Of(draft, starters, new PolicySet([PolicyTrial.ForAnyRequester(policy)]), defaults, isPolicyRequired: false);
     }
 
-    private static ExpectationSpec ResultOf(ApprovalRequest? request, bool withApprovers)
+    private static ExpectationSpec ResultOf(ApprovalRequest? request, ExampleSpec example, bool withApprovers)
     {
         if (request is null)
             return new ExpectationSpec(ExpectationSpec.Refused);
-        var status = AutomaticDecision.Of(request)?.Outcome switch
+        var status = ExampleVotes.Cast(request, example.Votes ?? []).Outcome switch
         {
             null => "pending",
             Outcome.Approved => "approved",
@@ -69,13 +71,15 @@ public static class ExampleRunner
     private static bool HasSameStages(IReadOnlyList<string?> expected, IReadOnlyList<string?> actual) =>
         expected.Order(StringComparer.Ordinal).SequenceEqual(actual.Order(StringComparer.Ordinal), StringComparer.Ordinal);
 
-    private static IEnumerable<string> Reasons(Admission admission)
+    private static IEnumerable<string> Reasons(Admission admission, ExampleSpec example)
     {
         if (admission.Request is not { } request)
             return admission.Refusal is { } refusal ? [refusal.Detail] : admission.Errors.Select(error => $"{error.Key}: {error.Value[0]}");
         if (AutomaticDecision.RejectionOf(request) is { } rejection)
             return [$"Reason: {rejection.Reason}"];
-        return DecisionReasons(request).Concat((StageRoutingView.Of(request) ?? []).Select(stage => stage.Explanation));
+        return DecisionReasons(request)
+            .Concat((StageRoutingView.Of(request) ?? []).Select(stage => stage.Explanation))
+            .Concat(ExampleVotes.Cast(request, example.Votes ?? []).Refusals);
     }
 
     private static IEnumerable<string> DecisionReasons(ApprovalRequest request)
@@ -84,6 +88,9 @@ public static class ExampleRunner
             yield return $"A rejection rule is unknown because {Explain(rule.When, result)}.";
         if (AutomaticDecision.AutoApprovalOf(request) is { } approval)
             yield return $"autoApprove is {(approval.Held ? "met" : "not met")} because {Explain(request.AutoApprove!, approval)}.";
+        var nodes = request.Conditions().SelectMany(condition => condition.Nodes());
+        if (request.Facts?.At is null && nodes.Any(node => FactPointers.IsTime(node.Fact) || RelativeTime.Of(node) is not null))
+            yield return "Set the example's time with at.";
 
         string Explain(Condition condition, ConditionEvaluation result) =>
             ConditionExplanation.Of(condition, result, request.Context.Parse(), request.Workload?.Claims);

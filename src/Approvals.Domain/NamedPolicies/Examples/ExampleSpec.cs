@@ -14,6 +14,21 @@ public sealed record ExampleSpec([property: Required] string? Name)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RawJson? Claims { get; init; }
 
+    /// <summary>The time of creation, as an RFC 3339 timestamp; null if the time is unknown.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? At { get; init; }
+
+    /// <summary>The verified initiator; null if there is none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ExamplePerson? Initiator { get; init; }
+
+    /// <summary>The people who approve, in order, before the status is compared.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<ExamplePerson?>? Votes { get; init; }
+
     [Required]
     public ExpectationSpec? Expect { get; init; }
+
+    /// <summary>True if the example has a field that version 0.4.0 does not know.</summary>
+    public bool UsesFacts() => At is not null || Initiator is not null || Votes is not null;
 }

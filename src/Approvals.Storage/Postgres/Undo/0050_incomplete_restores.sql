@@ -4,4 +4,10 @@
 -- Loses: Allowances that a restore ended
 -- Effect: The older version cannot read or verify the approvals that granted them.
 -- Count: SELECT count(*) FROM approval_requests WHERE status = 'approved' AND state LIKE '%"ended":"restore"%'
+-- Loses: The `everyone`, `timeZone`, facts, date comparisons, example votes and `money`, `date` and `link` fields of policies
+-- Effect: The older version misreads these policies, and can open a policy for everyone to unbound services. Replace the policies first.
+-- Count: SELECT count(*) FROM policy_changes c WHERE version = (SELECT max(version) FROM policy_changes later WHERE later.name = c.name) AND (payload LIKE '%"everyone":true%' OR payload LIKE '%"timeZone":"%' OR payload LIKE '%"fact":"/%' OR payload LIKE '%"value":{%"now"%' OR payload LIKE '%"op":"l_","value":"____-__-__"%' OR payload LIKE '%"op":"g_","value":"____-__-__"%' OR payload LIKE '%"form":[%"type":"money"%' OR payload LIKE '%"form":[%"type":"date"%' OR payload LIKE '%"form":[%"type":"link"%' OR payload LIKE '%"examples":[%"votes":[%' OR payload LIKE '%"examples":[%"initiator":{%')
+-- Loses: The facts of requests
+-- Effect: The older version cannot explain how these requests were routed, and may fail to show or verify them.
+-- Count: SELECT count(*) FROM approval_requests WHERE request LIKE '%"facts":{"at":%'
 DROP TABLE incomplete_restores

@@ -32,7 +32,8 @@ internal static class PolicyText
 
     private static string Of(RuleSpec rule) => $"{rule.Min} of [{(rule.From is { Count: > 0 } from ? string.Join(' ', from) : "anyone")}]";
 
-    private static string If(Condition? condition) => condition is null ? "" : $" if amount {condition.Op} {condition.Value!.Text}";
+    private static string If(Condition? condition) =>
+        condition is null ? "" : $" if {condition.Fact ?? "amount"} {condition.Op} {condition.Value!.Text}";
 
     private static string Minutes(long? milliseconds) => milliseconds is null ? "no fixed time" : $"{milliseconds / 60_000} min";
 }

@@ -6,12 +6,14 @@ using Approvals.Domain.Requests;
 
 namespace Approvals.Domain.Tests.Combinations.Simulation;
 
-/// <summary>Generates valid policies. Every condition compares the request's amount with a number.</summary>
+/// <summary>Generates valid policies. Every condition compares the request's amount with a number, or tests for a lead.</summary>
 internal static class RandomPolicies
 {
     private const long Minute = 60_000;
 
     private static readonly string[] Approvers = [.. Cast.Names.Concat(Cast.Groups).Concat(Cast.Groups).Select(name => name.Text)];
+
+    private static readonly Condition IsLead = new() { Fact = FactPointers.InitiatorGroups, Op = "contains", Value = new("\"leads\"") };
 
     public static PolicyDocument Next(Random random)
     {
@@ -41,7 +43,7 @@ internal static class RandomPolicies
 
     private static StageSpec StageOf(Random random) => new(null, random.OneIn(4) ? [RuleOf(random), RuleOf(random)] : [RuleOf(random)])
     {
-        When = random.OneIn(3) ? Amount("gt", random.Pick([100, 1000])) : null,
+        When = random.OneIn(3) ? random.Pick([Amount("gt", 100), Amount("gt", 1000), IsLead]) : null,
         Mandatory = random.OneIn(4),
     };
 

@@ -1,4 +1,5 @@
 using Approvals.Domain.Allowances;
+using Approvals.Domain.Conditions;
 using Approvals.Domain.Creation;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
@@ -14,15 +15,14 @@ internal static class Services
     {
         var requester = submission.Run?.Caller ?? world.CallerOf(submission.Requester);
         var starters = StartersOf(world, submission, requester);
-        var admission = Admission.Of(
-            submission.ToDraft(world.Policy.Name, world.Policy.Document),
-            requester,
-            new PolicySet([world.Policy]),
-            new RequestDefaults(),
-            initiator: starters.Initiator,
-            otherStarters: starters.Others,
-            owner: submission.Owner is { } owner ? [owner] : null,
-            verifiedInitiator: starters.VerifiedInitiator);
+        Principal[] groups = submission.IsByLead ? [Principal.Group("leads")] : [];
+        starters = starters with
+        {
+            Owner = submission.Owner is { } owner ? [owner] : [],
+            Facts = new CreationFacts(world.Now, starters.VerifiedUser is { } user ? new InitiatorFacts(user, groups) : null),
+        };
+        var draft = submission.ToDraft(world.Policy.Name, world.Policy.Document);
+        var admission = Admission.Of(draft, starters, new PolicySet([world.Policy]), new RequestDefaults(), isPolicyRequired: false);
         if (admission.Request is not { } admitted)
             return admission.Refusal?.Detail ?? admission.Errors.First().Value[0];
 

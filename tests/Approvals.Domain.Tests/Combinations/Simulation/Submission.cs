@@ -8,7 +8,7 @@ namespace Approvals.Domain.Tests.Combinations.Simulation;
 
 /// <summary>The values that a requester submits.</summary>
 /// <param name="Number">Identifies the request in its history, even after shrinking has removed other requests.</param>
-/// <param name="Amount">Null if the context has no amount, which makes every condition unknown.</param>
+/// <param name="Amount">Null if the context has no amount, which makes every condition on it unknown.</param>
 internal sealed record Submission(int Number, Principal Requester, string Tool, int? Amount)
 {
     public Principal? Initiator { get; init; }
@@ -35,9 +35,14 @@ internal sealed record Submission(int Number, Principal Requester, string Tool, 
 
     public IEnumerable<Principal> Starters => new[] { Requester, Initiator, OtherStarter, Actor }.OfType<Principal>();
 
+    /// <summary>True if the person behind the request is a lead at its creation, whether or not that person is verified.</summary>
+    public bool IsByLead => Number % 2 == 0;
+
     /// <summary>Evaluates a condition from <see cref="RandomPolicies"/> without the product's evaluator. Null means unknown.</summary>
     public bool? Meets(Condition condition)
     {
+        if (condition.Fact is not null)
+            return Requester.IsUser || (Actor is not null && IsActorKnown) ? IsByLead : null;
         var limit = int.Parse(condition.Value!.Text, CultureInfo.InvariantCulture);
         return Amount is not { } amount ? null : condition.Op is "gt" ? amount > limit : amount < limit;
     }

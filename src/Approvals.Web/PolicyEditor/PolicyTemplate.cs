@@ -1,0 +1,64 @@
+using Approvals.Domain.Conditions;
+using Approvals.Domain.Json;
+using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Requests;
+
+namespace Approvals.Web.PolicyEditor;
+
+/// <summary>A starting point for a new policy. No template lists requesters, because that would restrict their other requests.</summary>
+/// <param name="Key">The value of the <c>from</c> query parameter.</param>
+/// <param name="Name">The suggested name of the policy.</param>
+public sealed record PolicyTemplate(string Key, string Label, string Name, PolicyDocument Document)
+{
+    private const long Hour = TimeSpan.MillisecondsPerHour;
+    private const long Day = TimeSpan.MillisecondsPerDay;
+
+    public static PolicyTemplate Blank { get; } = new("blank", "Blank", "", new PolicyDocument());
+
+    public static IReadOnlyList<PolicyTemplate> All { get; } =
+    [
+        Blank,
+        new("deploy", "Deploy", "production-deploy", new PolicyDocument
+        {
+            Description = "Deploy to production.",
+            Approvers = ["group:release"],
+            RequireInitiator = true,
+            TimeoutMs = TimeoutSpec.After(4 * Hour),
+            TimeoutAction = "reject",
+            ValidForMs = Hour,
+        }),
+        new("data-fix", "Data fix", "data-fix", new PolicyDocument
+        {
+            Description = "Change production data.",
+            Approvers = ["group:dba"],
+            RequireInitiator = true,
+            RequireComment = true,
+            TimeoutMs = TimeoutSpec.After(Day),
+            TimeoutAction = "reject",
+            ValidForMs = 4 * Hour,
+        }),
+        new("expense", "Expense", "expenses", new PolicyDocument
+        {
+            Description = "Claim an expense.",
+            Everyone = true,
+            Stages =
+            [
+                new StageSpec("Manager", [new RuleSpec([RuleFields.Manager], null) { Fallback = ["group:finance"] }]),
+                new StageSpec("Finance", [new RuleSpec(["group:finance"], null)])
+                {
+                    When = new Condition { Path = "/amount", Op = "gt", Value = new RawJson("1000") },
+                    Mandatory = true,
+                },
+            ],
+            TimeoutMs = TimeoutSpec.After(14 * Day),
+            TimeoutAction = "reject",
+            Form =
+            [
+                new InputSpec("amount") { Label = "Amount", Type = "money", Currency = "EUR", Required = true },
+                new InputSpec("date") { Label = "Date of purchase", Type = "date", Required = true },
+                new InputSpec("receipt") { Label = "Receipt", Type = "link" },
+            ],
+            EnforceForm = true,
+        }),
+    ];
+}

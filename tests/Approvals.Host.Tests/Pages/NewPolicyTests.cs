@@ -1,0 +1,81 @@
+using Approvals.Host.Tests.Browser.Support;
+
+namespace Approvals.Host.Tests.Pages;
+
+/// <summary>Templates, samples and requesters in the editor for a new policy. No test saves its draft.</summary>
+[Collection(WithBrowserTestHost.Name)]
+[Trait("Tier", "Exhaustive")]
+public sealed class NewPolicyTests(SharedBrowserTestHost shared)
+{
+    private const string Editor = "/new-policy";
+
+    [Fact]
+    public async Task Every_sample_policy_passes_through_the_form_unchanged()
+    {
+        using var root = await OperatorAsync();
+        var files = Directory.GetFiles(Path.Combine(AppContext.BaseDirectory, "../../../../../samples/policies"), "*.json");
+        files.ShouldNotBeEmpty();
+        var blank = await root.GetAsync(Editor);
+
+        foreach (var file in files)
+        {
+            var sample = await File.ReadAllTextAsync(file);
+            var before = await root.SubmitAsync(blank, Editor, ("view", "json"), ("json", sample), ("action", "json"));
+            var form = await root.SubmitAsync(before, Editor, ("action", "form"));
+            var after = await root.SubmitAsync(form, Editor, ("action", "json"));
+
+            ValueOf(form, "view").ShouldBe("form", file);
+            form.Text.ShouldNotContain("value=\"unchanged\"", customMessage: file);
+            ValueOf(after, "json").ShouldBe(ValueOf(before, "json"), file);
+        }
+    }
+
+    [Theory]
+    [InlineData("deploy", "listed")]
+    [InlineData("data-fix", "listed")]
+    [InlineData("expense", "everyone")]
+    public async Task Template_is_valid_binds_nobody_and_rejects_at_the_deadline(string template, string audience)
+    {
+        using var root = await OperatorAsync();
+
+        var form = await root.GetAsync($"{Editor}?from={template}");
+        var review = await root.SubmitAsync(form, Editor, ("name", "unsaved"), ("requesters", "service:unsaved"), ("action", "review"));
+
+        (ValueOf(form, "audience"), ValueOf(form, "requesters"), ValueOf(form, "timeoutAction")).ShouldBe((audience, "", "reject"));
+        review.Status.ShouldBe(200, review.VisibleText());
+    }
+
+    [Theory]
+    [InlineData("listed", "", 422)]
+    [InlineData("unlisted", "group:dev", 422)]
+    [InlineData("listed", "group:dev", 200)]
+    [InlineData("everyone", "", 200)]
+    public async Task Listed_requesters_must_agree_with_who_can_request(string audience, string requesters, int status)
+    {
+        using var root = await OperatorAsync();
+        (string, string)[] typed = [("name", "unsaved"), ("audience", audience), ("requesters", requesters), ("action", "review")];
+
+        var review = await root.SubmitAsync(await root.GetAsync(Editor), Editor, typed);
+        var json = await root.SubmitAsync(review, Editor, ("action", "json"));
+
+        review.Status.ShouldBe(status, review.VisibleText());
+        ValueOf(json, "json").Contains("\"everyone\": true", StringComparison.Ordinal).ShouldBe(audience == "everyone");
+    }
+
+    [Fact]
+    public async Task Form_from_an_older_server_is_not_saved()
+    {
+        using var root = await OperatorAsync();
+        (string, string)[] posted = [("name", "unsaved"), ("view", "form"), ("json", "{}"), ("approvers-0", "ann"), ("action", "save")];
+
+        var page = await root.PostFormAsync(Editor, [await root.FormTokenAsync(Editor), .. posted]);
+
+        page.Status.ShouldBe(422);
+        page.VisibleText().ShouldContain("The server was upgraded");
+    }
+
+    private static string ValueOf(BrowserResponse page, string name) =>
+        FormFields.AllOf(page.Text, Editor).Single(field => field.Name == name).Value;
+
+    private Task<BrowserClient> OperatorAsync() => shared.Site.SignedInAsync("root-edit@company.com", "operator");
+}
