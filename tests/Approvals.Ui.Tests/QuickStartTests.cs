@@ -146,19 +146,9 @@ public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
     /// <summary>Ann signs in at a terminal and runs a command, which only Bob can approve.</summary>
     private async Task SignInAndRunAsync(Node server, IPage ann, IPage bob)
     {
-        // The terminal needs an input that stays open.
-        var login = installation.RunAsync(
-            $"{Installation.ReadmeCommand("CLI")}\nmkfifo keys\nscript -qfec 'approvals login --url {server.Url}' screen <>keys");
-        var screen = installation.PathOf("screen");
-        var prompt = Match.Empty;
-        await Eventually.Async(async () =>
-        {
-            var text = File.Exists(screen) ? await File.ReadAllTextAsync(screen) : "";
-            prompt = Regex.Match(text, @"Open (?<page>\S+) .*code: (?<code>\w{4}-\w{4})", RegexOptions.None, TimeSpan.FromMinutes(1));
-            return prompt.Success || login.IsCompleted;
-        });
-        await ann.GotoAsync(prompt.Groups["page"].Value);
-        await ann.GetByLabel("Code").FillAsync(prompt.Groups["code"].Value);
+        var (url, code, login) = await installation.StartLoginAsync(server);
+        await ann.GotoAsync(url);
+        await ann.GetByLabel("Code").FillAsync(code);
         await CheckAsync(ann, "device");
         await ClickAsync(ann, "Continue");
         await CheckAsync(ann, "device-question");

@@ -41,6 +41,22 @@ internal sealed class Installation : IDisposable
         return await Node.StartProgramAsync(PathOf(steps[1].Split(' ')[0]), Folder, settings);
     }
 
+    /// <summary>Installs the CLI and runs <c>approvals login</c> until it shows where to enter its code.</summary>
+    public async Task<(string Url, string Code, Task<string> Output)> StartLoginAsync(Node server)
+    {
+        // The terminal needs an input that stays open.
+        var login = RunAsync($"{ReadmeCommand("CLI")}\nmkfifo keys\nscript -qfec 'approvals login --url {server.Url}' screen <>keys");
+        var screen = PathOf("screen");
+        var prompt = Match.Empty;
+        await Eventually.Async(async () =>
+        {
+            var text = File.Exists(screen) ? await File.ReadAllTextAsync(screen) : "";
+            prompt = Regex.Match(text, @"Open (?<page>\S+) .*code: (?<code>\w{4}-\w{4})", RegexOptions.None, TimeSpan.FromMinutes(1));
+            return prompt.Success || login.IsCompleted;
+        });
+        return (prompt.Groups["page"].Value, prompt.Groups["code"].Value, login);
+    }
+
     /// <summary>Runs a Bash script in the folder, and fails unless every command succeeds.</summary>
     /// <returns>The standard output.</returns>
     public async Task<string> RunAsync(string script)
