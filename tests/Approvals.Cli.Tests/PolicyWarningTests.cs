@@ -22,7 +22,7 @@ public sealed class PolicyWarningTests(RealService service) : IClassFixture<Real
         var outcomes = JsonElement.Parse(run.Output).EnumerateArray().ToList();
         outcomes.Count.ShouldBe(Directory.GetFiles(folder).Length);
         outcomes.ShouldAllBe(outcome => outcome.GetProperty("differences").EnumerateArray().Any(IsExamples));
-        outcomes.SelectMany(Codes).Distinct(StringComparer.Ordinal).ShouldBe(["too-few-approvers", "unknown-group-prefix"]);
+        outcomes.SelectMany(Codes).Distinct(StringComparer.Ordinal).ShouldBe(["too-few-approvers"]);
         (await Run.Async(service, Operator, ["policy", "apply", folder, "--strict", "--check"])).Exit.ShouldBe(0);
     }
 

@@ -75,7 +75,7 @@ internal static class PolicyCommands
         var prune = new Option<bool>("--prune") { Description = "Delete policies that are not defined in any of the files." };
         var strict = new Option<bool>("--strict")
         {
-            Description = "Change nothing and exit with code 1 on any warning other than too-few-approvers and unknown-group-prefix.",
+            Description = "Change nothing and exit with code 1 if a policy has a warning other than too-few-approvers.",
         };
         var allow = new Option<string[]>("--allow")
         {

@@ -6,7 +6,7 @@ namespace Approvals.Cli.Service;
 /// <param name="Path">The field that the warning is about.</param>
 internal sealed record PolicyWarning(string Code, string Path, string Message)
 {
-    /// <summary>False for a warning that depends on who has signed in so far, because no change to the file can resolve that.</summary>
+    /// <summary>False for the warning that depends on who has signed in so far, because no change to the file can resolve that.</summary>
     [JsonIgnore]
-    public bool FailsStrictMode => Code is not ("too-few-approvers" or "unknown-group-prefix");
+    public bool FailsStrictMode => Code != "too-few-approvers";
 }

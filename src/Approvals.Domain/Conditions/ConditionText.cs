@@ -84,7 +84,15 @@ public static class ConditionText
         _ => NameOfPath(leaf.Path!, root),
     };
 
-    private static string Operand(Condition leaf) => RelativeTime.Of(leaf)?.Describe() ?? leaf.Value?.Text ?? "null";
+    private static string Operand(Condition leaf)
+    {
+        if (leaf.Fact == FactPointers.Weekday)
+            return string.Join(", ", FactOperands.ValuesIn(leaf).Select(day => DayOf(day.ToString())));
+        return RelativeTime.Of(leaf)?.Describe() ?? leaf.Value?.Text ?? "null";
+    }
+
+    private static string DayOf(string abbreviation) =>
+        Enum.GetNames<DayOfWeek>().FirstOrDefault(day => day.StartsWith(abbreviation, StringComparison.OrdinalIgnoreCase), abbreviation);
 
     private static string Part(Condition condition, string root) => condition.All is null && condition.Any is null ? Of(condition, root) : $"({Of(condition, root)})";
 

@@ -41,7 +41,7 @@ internal static class FactOperands
     private static PrincipalKind KindOf(Condition leaf) =>
         leaf.Fact == FactPointers.InitiatorName ? PrincipalKind.User : PrincipalKind.Group;
 
-    private static List<JsonElement> ValuesIn(Condition leaf)
+    public static List<JsonElement> ValuesIn(Condition leaf)
     {
         var value = leaf.Value!.Parse();
         return leaf.Op == "in" ? [.. value.EnumerateArray()] : [value];

@@ -89,7 +89,8 @@ internal static class EditorPages
         var name = context.Request.RouteValues["name"] as string;
         var hasVersion = int.TryParse(form["version"], NumberStyles.None, CultureInfo.InvariantCulture, out var version);
         var fields = form["view"] == "form" ? PolicyFields.Read(form) : null;
-        return new EditorModel(name ?? form.Typed("name"), name is not null && hasVersion ? version : 0, form["json"].ToString(), fields)
+        var json = (string?)form["document"] ?? form["json"].ToString();
+        return new EditorModel(name ?? form.Typed("name"), name is not null && hasVersion ? version : 0, json, fields)
         {
             Sample = TrialFields.Read(form),
             TrialRequest = form.Typed("try-request"),

@@ -74,6 +74,17 @@ public sealed class NewPolicyTests(SharedBrowserTestHost shared)
         page.VisibleText().ShouldContain("The server was upgraded");
     }
 
+    [Fact]
+    public async Task Form_lacks_the_field_that_an_older_server_needs_to_save_it()
+    {
+        using var root = await OperatorAsync();
+
+        var names = FormFields.AllOf((await root.GetAsync(Editor)).Text, Editor).Select(field => field.Name).ToList();
+
+        names.ShouldContain("document");
+        names.ShouldNotContain("json");
+    }
+
     private static string ValueOf(BrowserResponse page, string name) =>
         FormFields.AllOf(page.Text, Editor).Single(field => field.Name == name).Value;
 

@@ -67,7 +67,7 @@ public sealed class PolicyEditorTrialTests(SharedBrowserTestHost shared)
         }
 
         await editor.ClickAsync("keep-example");
-        editor.ValueOf("json")!.ShouldContain("2027-03-29T18:00:00+02:00");
+        editor.ValueOf("document")!.ShouldContain("2027-03-29T18:00:00+02:00");
         await editor.SaveAsync();
         await editor.ShouldHaveStoredAsync("timeZone", "'Europe/Berlin'");
     }

@@ -48,6 +48,16 @@ public sealed class PolicyWordingTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
+    public async Task Weekdays_are_named()
+    {
+        const string Policy = "{'timeZone':'Europe/Berlin','autoApprove':{'fact':'/time/weekday','op':'in','value':['mon','thu']}}";
+
+        var (_, page) = await ShowAsync("wording-weekdays", "{}", Policy);
+
+        page.ShouldContain("the weekday is one of Monday, Thursday");
+    }
+
+    [Fact]
     public async Task Page_and_differences_describe_facts_and_form_fields()
     {
         var (_, page) = await ShowAsync("wording-facts", "{}", """
