@@ -29,6 +29,12 @@ public sealed class PolicyWarningService(
             warnings.AddRange(PolicyChecker.Check(policy));
             if (known is not null)
                 warnings.AddRange(MissingGroups(policy, known));
+            foreach (var (name, path) in FactChecks.ComparedGroups(policy))
+            {
+                if (!await members.IsKnownAsync(name, cancellationToken))
+                    warnings.Add(UnknownComparedGroup(policy, name, path));
+            }
+
             foreach (var (index, stage) in policy.Terms().Stages.Index())
             {
                 foreach (var (path, prefix) in PrefixesIn(policy.Document.Stages?[index]))
@@ -97,6 +103,17 @@ public sealed class PolicyWarningService(
             "Correct the prefix, or create the groups. A group also becomes known when a member signs in or arrives through SCIM.")
         {
             // The result depends on who has signed in, and this is the code that --strict ignores in every released CLI.
+            Code = PolicyWarningCodes.TooFewApprovers,
+            Path = path,
+        };
+
+    /// <summary>Has the same code as <see cref="UnknownPrefix"/>, for the same reason.</summary>
+    private static PolicyWarning UnknownComparedGroup(NamedPolicy policy, Principal name, string path) =>
+        new(
+            policy.Name,
+            $"A condition checks whether the initiator is in “{name.Name}”, which is not a known group.",
+            "Check the spelling, and name one group per comparison. A group becomes known when a member signs in or arrives through SCIM.")
+        {
             Code = PolicyWarningCodes.TooFewApprovers,
             Path = path,
         };

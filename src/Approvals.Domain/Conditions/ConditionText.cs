@@ -70,6 +70,7 @@ public static class ConditionText
         { Any: { } any } => string.Join(" or ", any.Select(part => Part(part, root))),
         { Fact: FactPointers.InitiatorGroups, Op: "contains" } => OfMembership(condition, isMember: true),
         { Not: { Fact: FactPointers.InitiatorGroups, Op: "contains" } leaf } => OfMembership(leaf, isMember: false),
+        { Not: { Op: "in" } leaf } => $"{Subject(leaf, root)} is not one of {Operand(leaf)}",
         { Not: { } not } => $"not ({Of(not, root)})",
         { Some: { } list } => $"at least one entry of {NameOfPath(list, root)} matches ({OfEntry(condition.Where!)})",
         { Every: { } list } => $"every entry of {NameOfPath(list, root)} matches ({OfEntry(condition.Where!)})",
@@ -88,6 +89,8 @@ public static class ConditionText
     {
         if (leaf.Fact == FactPointers.Weekday)
             return string.Join(", ", FactOperands.ValuesIn(leaf).Select(day => DayOf(day.ToString())));
+        if (leaf.Fact == FactPointers.Hour)
+            return string.Join(", ", FactOperands.ValuesIn(leaf).Select(hour => hour.GetRawText()));
         return RelativeTime.Of(leaf)?.Describe() ?? leaf.Value?.Text ?? "null";
     }
 

@@ -123,6 +123,9 @@ public sealed class TierCoverageTests
     [InlineData("{'path':'/amount','op':'lt','value':{'now':'P1D'}}", "never-comparable")]
     [InlineData("{'path':'/day','op':'lt','value':'2027-01-01T00:00:00Z'}", "never-comparable")]
     [InlineData("{'path':'/day','op':'eq','value':{'now':'P1D'}}", "never-comparable suspicious-value")]
+    [InlineData("{'all':[{'fact':'/time/hour','op':'ge','value':17},{'fact':'/time/hour','op':'lt','value':9}]}", "suspicious-value")]
+    [InlineData("{'any':[{'fact':'/time/hour','op':'ge','value':17},{'fact':'/time/hour','op':'lt','value':9}]}", "")]
+    [InlineData("{'all':[{'fact':'/time/hour','op':'ge','value':9},{'fact':'/time/hour','op':'lt','value':10}]}", "")]
     public void Facts_dates_and_money_get_only_true_warnings(string condition, string codes)
     {
         var policy = PolicyJson.Parse($"{{{Form}'timeZone':'UTC','autoApprove':{condition}}}");

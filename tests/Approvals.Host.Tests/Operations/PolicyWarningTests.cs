@@ -56,6 +56,21 @@ public sealed class PolicyWarningTests : IDisposable
     }
 
     [Fact]
+    public async Task Condition_on_a_group_gets_a_warning_until_the_group_is_known()
+    {
+        const string Warning = "which is not a known group";
+        var database = $"Data Source={Path.Combine(folder.FullName, "approvals.db")}";
+        await using var service = new Service("sqlite", database, ("Auth:Scim:Token", ScimClient.Token));
+        var policy = JsonNode.Parse("""{"autoApprove":{"not":{"fact":"/initiator/groups","op":"contains","value":"Interns"}}}""");
+
+        (await service.SendAsync(Root, HttpMethod.Put, "/api/policies/agents", policy)).Expect(201).Text.ShouldContain(Warning);
+        (await PageAsync(service, Root)).ShouldContain(Warning);
+
+        await new ScimClient(service.Client).CreateGroupAsync("interns");
+        (await PageAsync(service, Root)).ShouldNotContain(Warning);
+    }
+
+    [Fact]
     public async Task Lookup_gets_a_warning_until_a_group_has_its_prefix()
     {
         const string Warning = "but no known group does";

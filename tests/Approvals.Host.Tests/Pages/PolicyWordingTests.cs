@@ -48,6 +48,16 @@ public sealed class PolicyWordingTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
+    public async Task Excluded_hours_are_listed_in_words()
+    {
+        const string Policy = "{'timeZone':'Europe/Berlin','autoApprove':{'not':{'fact':'/time/hour','op':'in','value':[9,10]}}}";
+
+        var (_, page) = await ShowAsync("wording-hours", "{}", Policy);
+
+        page.ShouldContain("the hour is not one of 9, 10");
+    }
+
+    [Fact]
     public async Task Weekdays_are_named()
     {
         const string Policy = "{'timeZone':'Europe/Berlin','autoApprove':{'fact':'/time/weekday','op':'in','value':['mon','thu']}}";

@@ -15,6 +15,8 @@ internal static class ConditionProof
         return !ConstraintSearch.MayBeSatisfiable([builder.Is(first, result: true), builder.IsNot(second, result: false)]);
     }
 
+    public static bool IsNeverTrue(NamedPolicy policy, Condition condition) => Excludes(policy, condition, condition);
+
     /// <summary>True if the tiers are never all false while <paramref name="scope"/> is true, unless the request is rejected.</summary>
     /// <param name="scope">Null for all requests.</param>
     public static bool Covers(NamedPolicy policy, Condition? scope, IReadOnlyList<Condition> tiers)
