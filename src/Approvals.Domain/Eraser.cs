@@ -39,7 +39,7 @@ public static class Eraser
                 Link = null,
                 NotifyUsers = [],
                 Concurrency = null,
-                Inputs = [.. approval.Request.Inputs.Select(input => input with { Default = null })],
+                Inputs = [.. approval.Request.Inputs.Select(input => input with { Default = null, Currency = null })],
             },
             Votes = [.. approval.Votes.Select(vote => vote with { Reason = null, Comment = null, Inputs = null })],
             Delegations = [.. approval.Delegations.Select(delegation => delegation with { Reason = null })],

@@ -24,12 +24,12 @@ public sealed class RoutingUpgradeTests
         $$$""" "autoApprove":{"some":"/items","where":{{{Always}}} } """,
     ];
 
-    private readonly string released = ReleasedServer.Of("0.1.0");
+    private static string Released => ReleasedServer.Of("0.1.0");
 
     [Fact]
     public async Task Conditions_and_revocations_are_refused_until_no_older_node_can_run()
     {
-        await using var cluster = await TestCluster.StartReleasedAsync(2, released);
+        await using var cluster = await TestCluster.StartReleasedAsync(2, Released);
         var (newer, older) = (cluster.Nodes[0].Host, cluster.Nodes[1].Host);
         await UpgradeAsync(cluster, newer);
         var id = (await Ci.PostAsync(older.Client, "/api/approvals", JsonNode.Parse(Plain))).Text("id");
@@ -50,7 +50,7 @@ public sealed class RoutingUpgradeTests
         (await WriteAsync(older, NewTerms[0])).ShouldBe((201, 201));
 
         (await older.StopAsync()).ShouldBe(0, older.Output);
-        older.Assembly = released;
+        older.Assembly = Released;
         await Should.ThrowAsync<InvalidOperationException>(older.StartAsync);
         older.Output.ShouldContain("newer", Case.Insensitive);
     }
@@ -83,7 +83,7 @@ public sealed class RoutingUpgradeTests
         (await node.StopAsync()).ShouldBe(0, node.Output);
         var rollback = $"cd '{site.Directory}' && dotnet '{HostProcess.CurrentAssembly}' db migrate --to 28 --allow-data-loss";
         (await RunAsync(node, rollback, "")).Exit.ShouldBe(0);
-        node.Assembly = released;
+        node.Assembly = Released;
         await node.StartAsync();
         (await Ci.PostAsync(node.Client, $"/api/approvals/{id}/comments", new { text = "After the rollback" })).Status.ShouldBe(201);
         (await node.StopAsync()).ShouldBe(0, node.Output);
@@ -105,7 +105,7 @@ public sealed class RoutingUpgradeTests
         await using var site = NodesOnDatabase.Sqlite();
         var node = await site.StartNodeAsync();
         (await WriteAsync(node, NewTerms[1])).Policy.ShouldBe(201);
-        var folder = Path.GetDirectoryName(released);
+        var folder = Path.GetDirectoryName(Released);
         string[] clients =
         [
             $"dotnet '{folder}/cli/approvals.dll' request --title Deploy --policy $POLICY --idempotency-key cli-$POLICY --wait",

@@ -89,7 +89,7 @@ internal static class EditorPages
         var name = context.Request.RouteValues["name"] as string;
         var hasVersion = int.TryParse(form["version"], NumberStyles.None, CultureInfo.InvariantCulture, out var version);
         var fields = form["view"] == "form" ? PolicyFields.Read(form) : null;
-        var json = (string?)form["document"] ?? form["json"].ToString();
+        var json = (string?)form["json"] ?? form["document"].ToString();
         return new EditorModel(name ?? form.Typed("name"), name is not null && hasVersion ? version : 0, json, fields)
         {
             Sample = TrialFields.Read(form),

@@ -37,7 +37,12 @@ public sealed record StageFields(string Name, IReadOnlyList<IReadOnlyList<RuleFi
     {
         var sets = (stage.AnyOf ?? [stage.Rules]).Take(MaxSets).Select(RulesOf).Where(rules => rules.Count > 0).ToList();
         // These markers preserve a single alternative, and the empty rules that the API returns beside alternatives.
-        var original = stage with { When = null, Rules = stage.Rules is [] ? [] : null, AnyOf = stage.AnyOf?.Count == 1 ? [] : null };
+        var original = stage with
+        {
+            When = null,
+            Rules = stage.Rules is [] ? [] : null,
+            AnyOf = stage.AnyOf?.Count == 1 ? [] : null,
+        };
         return new StageFields(TypedValues.Shown(stage.Name), sets.Count > 0 ? sets : Empty.Sets, original)
         {
             When = stage.When is null ? null : ConditionFields.Of(stage.When, form),

@@ -79,7 +79,7 @@ public sealed class NotificationPageTests(SharedBrowserTestHost shared)
         await Eventually.Async(async () => (await pia.GetAsync("/notifications")).Text.Contains("worded-told", StringComparison.Ordinal));
         var page = WebUtility.HtmlDecode((await pia.GetAsync("/notifications")).Text);
         page.ShouldContain("Time to decide: 1 h → 2 h");
-        page.ShouldContain("label: Ticket → Issue");
+        page.ShouldContain("ticket: Ticket → ticket: Issue");
         page.ShouldNotContain("\"ticket\"");
     }
 
