@@ -185,7 +185,7 @@ public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
         await ann.GetByRole(AriaRole.Link, new() { Name = "Deactivate" }).ClickAsync();
         await ann.GetByLabel("Replace on Deploy 4713").UncheckAsync();
         await CheckAsync(ann, "deactivate");
-        await ann.Locator("#replacement").FillAsync("bob@example.com");
+        await ann.Locator("#replacement-entry").FillAsync("bob@example.com");
         await ann.GetByRole(AriaRole.Heading, new() { Name = "Pending requests" }).ClickAsync();
         await ClickAsync(ann, "Deactivate");
         await Expect(ann.GetByText("Replaced by")).ToBeVisibleAsync();
