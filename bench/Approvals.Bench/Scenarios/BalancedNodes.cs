@@ -26,7 +26,7 @@ internal sealed class BalancedNodes(
     private double NodeMillisecondsPerCommand => turns.Sum(turn => turn.HostCores * turn.Seconds) * 1000 / Commands;
 
     public Task WarmUpAsync(TimeSpan usual, CancellationToken cancellationToken) =>
-        CompilerWarmUp.RunAsync(name, nodes, usual, length => LoadAsync(length, cancellationToken), cancellationToken);
+        CompilerWarmUp.BeforeNodeQuota.RunAsync(name, nodes, usual, length => LoadAsync(length, cancellationToken), cancellationToken);
 
     /// <param name="quotas">Empty if the nodes have no quotas.</param>
     public async Task TakeTurnAsync(TimeSpan length, Dictionary<HostProcess, CpuQuota> quotas, CancellationToken cancellationToken)
@@ -45,12 +45,14 @@ internal sealed class BalancedNodes(
 
     public void Print(Report report, BalancedNodes baseline)
     {
-        var ratios = turns.Zip(baseline.turns, (own, other) => own.CommandsPerSecond / Math.Max(other.CommandsPerSecond, 1));
+        var ratios = turns.Zip(baseline.turns, (own, other) => own.CommandsPerSecond / Math.Max(other.CommandsPerSecond, 1)).ToList();
         var databaseSeconds = turns.Sum(turn => turn.DatabaseCores * turn.Seconds);
         var nodeSeconds = turns.Sum(turn => turn.Seconds + turn.OutboxSeconds) * nodes.Count;
         Recorder.Print(report, name + ": ");
         Figure("median commands per second", Statistic.Median(turns.Select(turn => turn.CommandsPerSecond)));
         Figure("throughput relative to one node", Statistic.Median(ratios));
+        Figure("throughput relative to one node, lowest", ratios.Min());
+        Figure("throughput relative to one node, highest", ratios.Max());
         Figure("nodes, processor ms per command", NodeMillisecondsPerCommand);
         Figure("nodes, processor time relative to one node", NodeMillisecondsPerCommand / baseline.NodeMillisecondsPerCommand);
         Figure("database, processor ms per command", databaseSeconds * 1000 / Commands);

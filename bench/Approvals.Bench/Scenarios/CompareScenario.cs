@@ -27,7 +27,7 @@ internal static class CompareScenario
                 // A few connections would need minutes to make the code hot.
                 foreach (var connections in new[] { Math.Max(options.Connections, WarmUpConnections), options.Connections }.Distinct())
                 {
-                    await CompilerWarmUp.RunAsync(
+                    await CompilerWarmUp.Default.RunAsync(
                         name, [environment.Host], warmUp, length => LoadAsync(environment, connections, length), cancellationToken);
                 }
             }

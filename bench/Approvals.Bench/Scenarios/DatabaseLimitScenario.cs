@@ -13,7 +13,7 @@ internal static class DatabaseLimitScenario
         try
         {
             var warmUp = TimeSpan.FromSeconds(options.Warmup);
-            await CompilerWarmUp.RunAsync("node", [environment.Host], warmUp, LoadAsync, cancellationToken);
+            await CompilerWarmUp.Default.RunAsync("node", [environment.Host], warmUp, LoadAsync, cancellationToken);
             quota = new CpuQuota(environment.Postgres.ProcessId, options.Quota);
             var turns = new Dictionary<double, List<Phase>> { [options.Quota / 2] = [], [options.Quota] = [] };
             for (var round = 1; round <= options.Pairs; round++)
