@@ -91,18 +91,21 @@ public sealed class LatenessTests
     public void Report_has_the_distribution_for_each_bound() =>
         new LatenessReport(Enumerable.Range(1, 100).Select(late => StrictTimer(TimeSpan.FromMilliseconds(late))), DeadlineBounds.Promised).Lines().ShouldBe(
         [
-            "lateness of deadlines judged against the 1 s bound: 100 samples, p50 50.0 ms, p95 95.0 ms, p99 99.0 ms, max 100.0 ms",
+            "lateness of deadlines judged against the 1 s bound: 100 samples, "
+                + "p50 50.0 ms, p90 90.0 ms, p95 95.0 ms, p99 99.0 ms, max 100.0 ms",
             "lateness of deadlines judged against the 3 s bound: 0 samples",
             "lateness of deadlines judged against the 10 s bound: 0 samples",
         ]);
 
     [Fact]
-    public void Percentile_fails_if_it_reaches_the_limit_or_nothing_was_measured()
+    public void Latencies_are_printed_for_the_benchmark_unless_nothing_was_measured()
     {
         var latencies = new Latencies(Enumerable.Range(1, 10).Select(seconds => TimeSpan.FromSeconds(seconds)));
-        latencies.ShouldBeBelow(TimeSpan.FromSeconds(10), 90, "test", _ => { });
-        Should.Throw<TimeoutException>(() => latencies.ShouldBeBelow(TimeSpan.FromSeconds(10), 95, "test", _ => { }));
-        Should.Throw<InvalidOperationException>(() => new Latencies([]).ShouldBeBelow(TimeSpan.FromSeconds(10), 95, "test", _ => { }));
+        var lines = new List<string>();
+        latencies.Print("test", lines.Add);
+        Should.Throw<InvalidOperationException>(() => new Latencies([]).Print("test", lines.Add));
+        lines.ShouldHaveSingleItem()
+            .ShouldBe("Latency of test: 10 samples, p50 5000.0 ms, p90 9000.0 ms, p95 10000.0 ms, p99 10000.0 ms, max 10000.0 ms");
     }
 
     [Fact]

@@ -22,7 +22,7 @@ public sealed class StormTests(ITestOutputHelper output) : IDisposable
     private const int Nodes = 3;
 
     /// <summary>The maximum time from the last fault until every waiter has the outcome: the recovery of the service, and one poll.</summary>
-    private static readonly TimeSpan WaiterLimit = DeadlineBounds.Promised.Recovery + TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan WaiterLimit = DeadlineBounds.OfStorm.Recovery + TimeSpan.FromSeconds(10);
 
     private static readonly int Seed = Rounds.Seed();
     private static readonly int Clients = Setting("APPROVALS_STORM_CLIENTS") ?? 8;
@@ -63,14 +63,14 @@ public sealed class StormTests(ITestOutputHelper output) : IDisposable
             Report(line);
         Report($"{watch.Elapsed.TotalMinutes:0.0} minutes, {history.Operations.Count} operations ({recorder.Count(End.Ok)} acknowledged, {recorder.Count(End.Fail)} refused, "
             + $"{recorder.Count(End.Unknown)} without an answer), {content.Approvals.Count} approvals with {content.Approvals.Sum(stored => stored.Version)} events, {clients.Waiters.NotifiedCount} waiters told");
-        var gap = WriteGap.LongestOf(history, DeadlineBounds.Promised);
+        var gap = WriteGap.LongestOf(history, DeadlineBounds.OfStorm);
         Report($"the longest time in which nobody got on with work although the database was there: {gap}");
-        if (gap.Length > DeadlineBounds.Promised.Recovery)
+        if (gap.Length > DeadlineBounds.OfStorm.Recovery)
             breaches.Add($"nobody got on with work for {gap}");
         if (content.Restores > 0)
             breaches.Add("a node recorded a restore, although the database lost nothing");
-        var run = new CheckedRun(history, content, DeadlineBounds.Promised);
-        var lateness = new LatenessReport(DeadlineCheck.Timers(run), DeadlineBounds.Promised);
+        var run = new CheckedRun(history, content, DeadlineBounds.OfStorm);
+        var lateness = new LatenessReport(DeadlineCheck.Timers(run), DeadlineBounds.OfStorm);
         var operations = new OperationReport(run);
         foreach (var line in operations.Lines().Concat(lateness.Lines()))
             Report(line);

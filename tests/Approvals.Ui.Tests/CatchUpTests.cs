@@ -43,8 +43,9 @@ public sealed class CatchUpTests(BrowserTestSite site, ITestOutputHelper output)
     [InlineData("avery@example.com", true)]
     [InlineData("beatrice@example.com", false)]
     [Trait("Tier", "Soak")]
-    public async Task Page_after_Back_or_Forward_shows_the_decision_within_a_second(string who, bool kept) =>
-        new Latencies(await GoBackAndForwardAsync(who, kept, rounds: 3)).ShouldBeBelow(TimeSpan.FromSeconds(1), 95, $"Back or Forward (page kept: {kept})", output.WriteLine);
+    [Trait("Kind", "Latency")]
+    public async Task Page_after_Back_or_Forward_shows_the_decision_every_time(string who, bool kept) =>
+        new Latencies(await GoBackAndForwardAsync(who, kept, rounds: 3)).Print($"Back or Forward (page kept: {kept})", output.WriteLine);
 
     [Fact]
     public async Task Page_shows_a_decision_made_before_its_stream_opened()
@@ -93,12 +94,13 @@ public sealed class CatchUpTests(BrowserTestSite site, ITestOutputHelper output)
 
     [Fact]
     [Trait("Tier", "Soak")]
-    public async Task Batch_of_50_decisions_by_a_colleague_is_shown_within_a_second()
+    [Trait("Kind", "Latency")]
+    public async Task Batch_of_50_decisions_by_a_colleague_is_shown_every_time()
     {
         var took = new List<TimeSpan>();
         for (var round = 0; round < 10; round++)
             took.Add(await ShowBatchAsync());
-        new Latencies(took).ShouldBeBelow(TimeSpan.FromSeconds(1), 90, "batch of 50 decisions shown", output.WriteLine);
+        new Latencies(took).Print("batch of 50 decisions shown", output.WriteLine);
     }
 
     /// <summary>Returns the time from the answer to the colleague until no card is pending.</summary>

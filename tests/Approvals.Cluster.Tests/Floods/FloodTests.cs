@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Approvals.Cluster.Tests.Support;
+using Approvals.Testing;
 using Xunit.Abstractions;
 
 namespace Approvals.Cluster.Tests.Floods;
@@ -10,27 +11,23 @@ namespace Approvals.Cluster.Tests.Floods;
 /// <summary>People vote on a node while somebody attacks it.</summary>
 [Collection("Under load")]
 [Trait("Tier", "Soak")]
+[Trait("Kind", "Latency")]
 public sealed class FloodTests(FloodTests.AttackedNode node, ITestOutputHelper output) : IClassFixture<FloodTests.AttackedNode>
 {
     private const int Rounds = 7;
-
-    /// <summary>Below this a vote is not slow, and the difference between two rounds is chance.</summary>
-    private static readonly TimeSpan Noise = TimeSpan.FromMilliseconds(10);
 
     public static TheoryData<string> Floods => [.. Flood.Kinds.Keys];
 
     [Theory]
     [MemberData(nameof(Floods))]
-    public async Task Votes_wait_less_than_twice_as_long_as_usual_beside(string kind)
+    public async Task Every_vote_is_accepted_during_a_flood(string kind)
     {
         await node.Votes.PrepareAsync(2 * Rounds);
-        var usual = await MedianAsync();
+        await VoteAsync($"votes before a flood ({kind})");
         await using var flood = Flood.Kinds[kind](node.Port);
         await flood.StartAsync();
-        var attacked = await MedianAsync();
-        output.WriteLine($"99 percent of the votes within {usual.TotalMilliseconds:0.0} ms, beside {kind} within {attacked.TotalMilliseconds:0.0} ms");
+        await VoteAsync($"votes during a flood ({kind})");
         flood.ShouldHaveHappened();
-        attacked.ShouldBeLessThan(2 * (usual > Noise ? usual : Noise));
     }
 
     [Theory]
@@ -40,9 +37,9 @@ public sealed class FloodTests(FloodTests.AttackedNode node, ITestOutputHelper o
     {
         using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));
         using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        var watch = Stopwatch.StartNew();
         await socket.ConnectAsync(IPAddress.Loopback, node.Port, patience.Token);
         await socket.SendAsync(Encoding.ASCII.GetBytes(start), patience.Token);
-        var watch = Stopwatch.StartNew();
         var closed = ReadToEndAsync(socket, patience.Token);
         using var tick = new PeriodicTimer(TimeSpan.FromMilliseconds(500));
         while (!closed.IsCompleted && await tick.WaitForNextTickAsync(patience.Token))
@@ -52,15 +49,17 @@ public sealed class FloodTests(FloodTests.AttackedNode node, ITestOutputHelper o
         }
 
         (await closed).ShouldStartWith("HTTP/1.1 4");
-        watch.Elapsed.TotalSeconds.ShouldBeInRange(seconds - 1, seconds + 5);
+        watch.Elapsed.TotalSeconds.ShouldBeGreaterThanOrEqualTo(seconds - 1, "the connection was closed early");
+        new Latencies([watch.Elapsed]).Print($"closing of a slow connection with a {seconds} s limit", output.WriteLine);
     }
 
-    private async Task<TimeSpan> MedianAsync()
+    /// <summary>Prints one sample for each round: the p99 of its votes.</summary>
+    private async Task VoteAsync(string name)
     {
         var rounds = new List<TimeSpan>();
         for (var round = 0; round < Rounds; round++)
             rounds.Add(await node.Votes.VoteAsync());
-        return rounds.Order().ElementAt(Rounds / 2);
+        new Latencies(rounds).Print(name, output.WriteLine);
     }
 
     private static async Task<string> ReadToEndAsync(Socket socket, CancellationToken cancellationToken)

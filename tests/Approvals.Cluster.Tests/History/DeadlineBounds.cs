@@ -14,6 +14,10 @@ internal sealed record DeadlineBounds(TimeSpan Late, TimeSpan LateWhileSettled, 
     /// <summary>For tests that assert outcomes and not durations. These bounds only keep a broken test from hanging.</summary>
     public static DeadlineBounds Generous { get; } = new(TimeSpan.FromMinutes(1), TimeSpan.FromMinutes(1), TimeSpan.FromMinutes(1), TimeSpan.FromMinutes(1));
 
+    /// <summary>A long storm enforces the promised bounds. The short storm of the soak tier must also pass on a busy machine.</summary>
+    public static DeadlineBounds OfStorm =>
+        string.IsNullOrEmpty(Environment.GetEnvironmentVariable("APPROVALS_STORM_MINUTES")) ? Generous : Promised;
+
     /// <summary>How long a node may not write after a partition from the database: 6 s until its last call gives up, and the pause of the breaker.</summary>
     public TimeSpan Reconnection { get; } = TimeSpan.FromSeconds(7);
 }

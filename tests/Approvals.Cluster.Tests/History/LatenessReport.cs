@@ -10,6 +10,7 @@ internal sealed class LatenessReport(IEnumerable<JudgedTimer> timers, DeadlineBo
     private readonly ILookup<TimeSpan, TimeSpan> byBound = timers.Where(timer => timer.IsDeadline).ToLookup(timer => timer.Bound, timer => timer.Lateness);
 
     public IEnumerable<string> Lines() => ((TimeSpan[])[bounds.LateWhileSettled, bounds.LateWhileMoving, bounds.Late])
+        .Distinct()
         .Select(bound => $"lateness of deadlines judged against the {bound.TotalSeconds:0} s bound: {new Latencies(byBound[bound])}");
 
     /// <summary>Reports a run that judged too few deadlines against the strict bound, because such a run proves nothing about that bound.</summary>

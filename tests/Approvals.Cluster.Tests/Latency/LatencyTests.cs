@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net.WebSockets;
 using System.Text.Json;
-using Approvals.Cluster.Tests.History;
 using Approvals.Cluster.Tests.Nemeses;
 using Approvals.Cluster.Tests.Regions;
 using Approvals.Cluster.Tests.Support;
@@ -16,11 +15,12 @@ using static Approvals.Cluster.Tests.Support.Deployments;
 namespace Approvals.Cluster.Tests.Latency;
 
 /// <summary>
-/// The latency promises of the service. Each test takes many samples, prints their distribution and asserts a percentile. The results are valid only on
-/// an otherwise idle machine.
+/// The behaviors that have a latency target. Each test asserts the outcome many times, and prints the durations for
+/// <c>bench/latency.py</c>.
 /// </summary>
 [Collection("Under load")]
 [Trait("Tier", "Soak")]
+[Trait("Kind", "Latency")]
 public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper output) : IClassFixture<MeasuredCluster>, IAsyncLifetime
 {
     private const int Samples = 100;
@@ -40,15 +40,15 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Requests_succeed_within_2_s_after_a_node_is_killed(bool isCoordinator)
+    public async Task Requests_succeed_after_a_node_is_killed(bool isCoordinator)
     {
         var (requests, gap) = await shared.KillUnderLoadAsync(isCoordinator);
-        requests.ShouldBeBelow(TimeSpan.FromSeconds(2), 99, $"request after a kill (coordinator: {isCoordinator})", output.WriteLine);
-        gap.ShouldBeLessThan(TimeSpan.FromSeconds(2), "the longest time without a successful request");
+        requests.Print($"request after a kill (coordinator: {isCoordinator})", output.WriteLine);
+        Print($"gap between successful requests (coordinator: {isCoordinator})", [gap]);
     }
 
     [Fact]
-    public async Task Votes_succeed_within_2_s_after_a_silent_partition()
+    public async Task Votes_succeed_after_a_silent_partition()
     {
         await using var partitioned = await TestCluster.StartAsync(3, namespaces: true);
         var took = new List<TimeSpan>();
@@ -59,23 +59,23 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
             took.AddRange(votes);
         }
 
-        Check("vote across a partition", took, 99, milliseconds: 2000);
+        Print("vote across a partition", took);
     }
 
     [Fact]
-    public async Task Deadlines_of_a_killed_node_fire_within_10_s()
+    public async Task Deadlines_of_a_killed_node_fire()
     {
         var victim = await new ClusterWatch(cluster).CoordinatorAsync();
         var created = await CreateManyAsync(victim.Host.Client, Samples, timeoutMs: 1500);
         await victim.Host.KillAsync();
-        Check("deadline of a killed node", await StoredDeadlines.LatenessAsync(cluster.Database, created), 100, milliseconds: 10_000);
+        Print("deadline of a killed node", await StoredDeadlines.LatenessAsync(cluster.Database, created));
     }
 
     [Theory]
     [InlineData(0, 0)]
     [InlineData(300, -300)]
     [InlineData(-300, 300)]
-    public async Task Deadlines_fire_within_1_s_whatever_the_clock_of_the_node_says(int offsetAtCreation, int offsetAfterward)
+    public async Task Deadlines_fire_whatever_the_clock_of_the_node_says(int offsetAtCreation, int offsetAfterward)
     {
         var node = await new ClusterWatch(cluster).CoordinatorAsync();
         try
@@ -83,7 +83,7 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
             node.StepClock(offsetAtCreation);
             var created = await CreateManyAsync(node.Host.Client, Samples, timeoutMs: 1500);
             node.StepClock(offsetAfterward);
-            Check($"deadline (clock offset {offsetAtCreation} s, then {offsetAfterward} s)", await StoredDeadlines.LatenessAsync(cluster.Database, created), 99, milliseconds: 1000);
+            Print($"deadline (clock offset {offsetAtCreation} s, then {offsetAfterward} s)", await StoredDeadlines.LatenessAsync(cluster.Database, created));
         }
         finally
         {
@@ -92,7 +92,7 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
     }
 
     [Fact]
-    public async Task Locked_row_delays_other_approvals_by_less_than_3_s()
+    public async Task Locked_row_does_not_block_other_approvals()
     {
         var created = await CreateManyAsync(one, 300);
         var locked = created[150];
@@ -109,11 +109,11 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
                 (await Ann.PostAsync(one, PathOf(approval) + "/comments", new { text = "Checked." })).Status.ShouldBe(approval == locked ? 503 : 201)))));
         }
 
-        Check("comment beside a locked row", rounds.SelectMany(round => round.Where((_, at) => created[at] != locked)), 99, milliseconds: 3000);
+        Print("comment beside a locked row", rounds.SelectMany(round => round.Where((_, at) => created[at] != locked)));
     }
 
     [Fact]
-    public async Task Requests_fail_fast_while_the_database_hangs()
+    public async Task Requests_are_refused_while_the_database_hangs_and_succeed_afterward()
     {
         var path = PathOf(await CreateAsync(one));
         var processes = Processes.WithChildren(cluster.Server.ProcessId);
@@ -122,20 +122,20 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
         {
             // These requests wait for the timeout, and thereby open the circuit breaker.
             await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => RefusedAsync()));
-            Check("read while the database hangs", await SampleAsync(20, _ => TimeAsync(RefusedAsync)), 90, milliseconds: 300);
+            Print("read while the database hangs", await SampleAsync(20, _ => TimeAsync(RefusedAsync)));
         }
         finally
         {
             Processes.Signal("CONT", processes);
         }
 
-        Check("recovery after the hang", await Task.WhenAll(cluster.Nodes.Select(node => UntilAsync(node.Host.Client, Requester, path, 200))), 100, DeadlineBounds.Promised.Recovery.TotalMilliseconds);
+        Print("recovery after the hang", await Task.WhenAll(cluster.Nodes.Select(node => UntilAsync(node.Host.Client, Requester, path, 200))));
 
         async Task RefusedAsync() => (await Requester.GetAsync(one, path)).Status.ShouldBe(503);
     }
 
     [Fact]
-    public async Task Waiter_gets_a_decision_within_2_s_without_a_message_from_the_deciding_node()
+    public async Task Waiter_gets_a_decision_without_a_message_from_the_deciding_node()
     {
         var database = await cluster.Server.CreateDatabaseAsync();
         await using var waiting = await Region.StartAsync(database);
@@ -149,11 +149,11 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
             took.Add(TimeAsync(async () => (await wait).Text("status").ShouldBe("approved")));
         }
 
-        Check("decision from an unconnected node", await Task.WhenAll(took), 99, milliseconds: 2000);
+        Print("decision from an unconnected node", await Task.WhenAll(took));
     }
 
     [Fact]
-    public async Task Decision_reaches_a_webhook_within_1_s_although_it_refuses_every_request_message()
+    public async Task Decision_reaches_a_webhook_although_it_refuses_every_request_message()
     {
         var arrivals = new ConcurrentDictionary<string, TaskCompletionSource>(StringComparer.Ordinal);
         TaskCompletionSource Arrival(string id) => arrivals.GetOrAdd(id, _ => new(TaskCreationOptions.RunContinuationsAsynchronously));
@@ -177,11 +177,11 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
             await ApproveAsync(one, created);
             return await TimeAsync(() => Arrival(created.Text("id")).Task.WaitAsync(Patience));
         });
-        Check("decision webhook", took, 95, milliseconds: 1000);
+        Print("decision webhook", took);
     }
 
     [Fact]
-    public async Task Newer_request_supersedes_the_older_one_within_1_s()
+    public async Task Newer_request_supersedes_the_older_one()
     {
         var older = await CreateAsync(one, concurrency: "checkout");
         var took = await SampleAsync(40, async number =>
@@ -190,11 +190,11 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
             older = await CreateAsync(number % 2 == 0 ? two : one, concurrency: "checkout");
             return await TimeAsync(async () => (await Requester.GetAsync(one, path + "/decision?wait=30")).Text("status").ShouldBe("cancelled"));
         });
-        Check("superseded request", took, 95, milliseconds: 1000);
+        Print("superseded request", took);
     }
 
     [Fact]
-    public async Task Revoked_API_key_is_refused_on_another_node_within_2_s_and_its_stream_closes_within_5_s()
+    public async Task Revoked_API_key_is_refused_on_another_node_and_its_stream_closes()
     {
         var took = await Task.WhenAll(Enumerable.Range(0, 40).Select(async number =>
         {
@@ -212,12 +212,12 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
                     await stream.ReceiveAsync(buffer, patience.Token);
             }));
         }));
-        Check("refusal of a revoked key", took.Select(pair => pair[0]), 99, milliseconds: 2000);
-        Check("closing of its stream", took.Select(pair => pair[1]), 99, milliseconds: 5000);
+        Print("refusal of a revoked key", took.Select(pair => pair[0]));
+        Print("closing of its stream", took.Select(pair => pair[1]));
     }
 
     [Fact]
-    public async Task Group_change_by_SCIM_applies_on_another_node_within_2_s()
+    public async Task Group_change_by_SCIM_applies_on_another_node()
     {
         var took = await Task.WhenAll(Enumerable.Range(0, 10).Select(async number =>
         {
@@ -233,11 +233,11 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
                 return await UntilAsync(two, member, path, change % 2 == 0 ? 200 : 404);
             });
         }));
-        Check("group change", took.SelectMany(changes => changes), 99, milliseconds: 2000);
+        Print("group change", took.SelectMany(changes => changes));
     }
 
     [Fact]
-    public async Task Deactivation_by_SCIM_applies_on_another_node_within_2_s()
+    public async Task Deactivation_by_SCIM_applies_on_another_node()
     {
         var took = await Task.WhenAll(Enumerable.Range(0, 40).Select(async number =>
         {
@@ -247,11 +247,11 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
             await ScimAsync(HttpMethod.Patch, "/Users/" + id, "api:messages:2.0:PatchOp", "Operations", new[] { new { op = "replace", path = "active", value = false } });
             return await UntilAsync(two, leaver, Inbox, 401);
         }));
-        Check("deactivation", took, 99, milliseconds: 2000);
+        Print("deactivation", took);
     }
 
     [Fact]
-    public async Task Sign_out_applies_on_another_node_within_2_s()
+    public async Task Sign_out_applies_on_another_node()
     {
         var took = await Task.WhenAll(Enumerable.Range(0, 40).Select(async number =>
         {
@@ -260,11 +260,11 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
             (await Operator.PostAsync(one, $"/api/people/{user.Name}/sign-out")).Status.ShouldBe(200);
             return await UntilAsync(two, user, Inbox, 401);
         }));
-        Check("sign-out", took, 99, milliseconds: 2000);
+        Print("sign-out", took);
     }
 
     [Fact]
-    public async Task In_app_notification_reaches_a_stream_on_another_node_within_2_s()
+    public async Task In_app_notification_reaches_a_stream_on_another_node()
     {
         var took = await Task.WhenAll(Enumerable.Range(0, 40).Select(async number =>
         {
@@ -280,18 +280,18 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
                     length = (await stream.ReceiveAsync(buffer, patience.Token)).Count;
             });
         }));
-        Check("in-app notification", took, 99, milliseconds: 2000);
+        Print("in-app notification", took);
     }
 
     [Theory]
-    [InlineData(false, 401, 50)]
-    [InlineData(true, 400, 100)]
-    public async Task Create_with_20000_principals_is_refused_within_100_ms(bool isAuthenticated, int status, int milliseconds)
+    [InlineData(false, 401)]
+    [InlineData(true, 400)]
+    public async Task Create_with_20000_principals_is_refused(bool isAuthenticated, int status)
     {
         var body = Policy(stages: 20, rules: 20, (stage, rule) => Enumerable.Range(0, 50).Select(i => ((stage * 7) + (rule * 11) + i) % 2000));
         var caller = isAuthenticated ? Requester : new Person("stranger", "invalid");
         var took = await SampleAsync(Samples, _ => TimeAsync(async () => (await caller.PostAsync(one, "/api/approvals", body)).Status.ShouldBe(status)));
-        Check($"oversized policy ({status})", took, 95, milliseconds);
+        Print($"oversized policy with status {status}", took);
     }
 
     [Theory]
@@ -299,7 +299,7 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
     [InlineData("everybody everywhere")]
     [InlineData("chain")]
     [InlineData("scattered")]
-    public async Task Largest_allowed_policy_is_created_and_voted_on_within_200_ms(string shape)
+    public async Task Largest_allowed_policy_is_created_and_voted_on(string shape)
     {
         var body = shape switch
         {
@@ -315,11 +315,11 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
             created.Status.ShouldBe(201, created.Body.ToString());
             (await voter.PostAsync(one, PathOf(created) + "/approve")).Status.ShouldBe(200);
         }));
-        Check($"largest policy ({shape})", took, 90, milliseconds: 200);
+        Print($"largest policy ({shape})", took);
     }
 
     [Fact]
-    public async Task Guide_search_takes_less_than_5_ms()
+    public async Task Guide_search_answers_broad_and_long_queries()
     {
         var library = new GuideLibrary(new Links(null, () => []));
         string[] queries =
@@ -327,11 +327,12 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
             "approval", "database connection string", "a e i o u", "request server approval user setting node default",
             new('x', GuideSearch.MaxQuery), string.Join(' ', "abcdefghijklmnopqrstuvwxyz".AsEnumerable()),
         ];
+        library.Search(queries[0]).Hits.ShouldNotBeEmpty();
         // Until the JIT compiler has optimized the search, it takes several times as long.
         for (var round = 0; round < 3 * Samples; round++)
             Array.ForEach(queries, query => library.Search(query));
         foreach (var query in queries)
-            Check($"guide search for \"{query}\"", await SampleAsync(2 * Samples, _ => TimeAsync(() => Task.FromResult(library.Search(query)))), 90, milliseconds: 5);
+            Print($"guide search ({query})", await SampleAsync(2 * Samples, _ => TimeAsync(() => Task.FromResult(library.Search(query)))));
     }
 
     /// <summary>A create body in which each rule needs one vote from the users with the given numbers.</summary>
@@ -378,6 +379,5 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
         return reply;
     }
 
-    private void Check(string name, IEnumerable<TimeSpan> samples, int percentile, double milliseconds) =>
-        new Latencies(samples).ShouldBeBelow(TimeSpan.FromMilliseconds(milliseconds), percentile, name, output.WriteLine);
+    private void Print(string name, IEnumerable<TimeSpan> samples) => new Latencies(samples).Print(name, output.WriteLine);
 }
