@@ -33,11 +33,14 @@ internal static class AccountEndpoints
     }
 
     private static async Task<Results<JsonAnswer<InvitationView>, Problem>> Invite(
-        JsonBody<InvitationBody> body, AuthOptions auth, InvitationLinks links)
+        JsonBody<InvitationBody> body, AuthOptions auth, InvitationLinks links, ILocalAccountStore accounts)
     {
         if (!auth.LocalAccounts)
             return Problems.LocalAccountsOff;
-        var view = await links.IssueAsync(body.Context, body.Value.ToSpec(), send: body.Value.Send == true);
+        var spec = body.Value.ToSpec();
+        if (await UserNames.FindErrorAsync(spec.Name, accounts, body.Context.RequestAborted) is { } error)
+            throw ProblemException.Invalid("name", error);
+        var view = await links.IssueAsync(body.Context, spec, send: body.Value.Send == true);
         return JsonAnswer.Of(view, StatusCodes.Status201Created);
     }
 

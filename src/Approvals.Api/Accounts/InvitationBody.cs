@@ -22,8 +22,8 @@ public sealed record InvitationBody([property: Required] string? Name, IReadOnly
 
     public void Check(ValidationErrors errors)
     {
-        if (UserNames.FindErrorInNew(Name) is { } invalid)
-            errors.Add("name", invalid);
+        if (UserNames.Parse(Name) is null)
+            errors.Add("name", UserNames.DescribeError(Name));
         if (FullNames.FindError(DisplayName?.Trim() ?? "") is { } error)
             errors.Add("displayName", error);
         KeyBody.CheckPermissions(errors, Roles, Groups);

@@ -1,3 +1,4 @@
+using Approvals.Application.Accounts;
 using Approvals.Domain.Principals;
 using Approvals.Http.Errors;
 
@@ -31,6 +32,10 @@ public static class UserNames
             "Enter one email address, such as ann@example.com. Invite each person separately.",
         _ => null,
     };
+
+    /// <summary>Like <see cref="FindErrorInNew"/>, but accepts the name of an existing account, which can predate that rule.</summary>
+    public static async Task<string?> FindErrorAsync(Principal user, ILocalAccountStore accounts, CancellationToken cancellationToken) =>
+        FindErrorInNew(user.Text) is { } error && await accounts.FindAsync(user, cancellationToken) is null ? error : null;
 
     public static string DescribeError(string? text) => Principal.DescribeError(Prefix + text?.Trim(), "Enter a user name, such as ann@example.com.");
 }

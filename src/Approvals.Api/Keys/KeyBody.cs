@@ -34,12 +34,19 @@ public sealed record KeyBody([property: Required] string? Name, IReadOnlyList<st
         const string Wanted = "Must be a valid service name that does not contain @.";
         var isName = Principal.TryParse("service:" + Name, out _) && !Name!.Contains('@', StringComparison.Ordinal);
         errors.Add("name", Name is null ? Wanted : Principal.DescribeError("service:" + Name, Wanted), when: !isName);
-        var isReserved = isName && ServerNames.Contains(Principal.Service(Name!));
-        errors.Add("name", "The server uses this name for its own actions. Choose another name.", when: isReserved);
         CheckPermissions(errors, Roles, Groups);
         errors.Add("expiresAt", "Must be in the future.", when: ExpiresAt <= now);
         if (Agent is not null)
             Check(Agent, errors);
+    }
+
+    /// <summary>Refuses a name of the server unless a key already had it. Revoked keys count, so a leaked key can be replaced.</summary>
+    public async Task CheckNewNameAsync(ValidationErrors errors, IApiKeyStore store, CancellationToken cancellationToken)
+    {
+        if (!Principal.TryParse("service:" + Name, out var service) || !ServerNames.Contains(service))
+            return;
+        var earlier = await store.OfServiceAsync(service.Name, cancellationToken);
+        errors.Add("name", "The server uses this name for its own actions. Choose another name.", when: earlier.Count == 0);
     }
 
     internal static void CheckPermissions(ValidationErrors errors, IReadOnlyList<string?>? roles, IReadOnlyList<string?>? groups)

@@ -56,6 +56,7 @@ public sealed record KeyRequest(HttpContext Context, KeyBody Body, IdempotencyKe
         var body = await BodyReader.ReadAsync<KeyBody>(context);
         var errors = new ValidationErrors();
         body.Value.Check(errors, context.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow());
+        await body.Value.CheckNewNameAsync(errors, context.RequestServices.GetRequiredService<IApiKeyStore>(), context.RequestAborted);
         ProblemException.ThrowIfAny(errors);
         return new KeyRequest(context, body.Value, body.Key);
     }

@@ -10,8 +10,15 @@ internal sealed class Parties(KeyLineage lineage, PersonDirectory people, Cancel
 {
     private readonly Dictionary<(Principal Name, Guid? Key), Party> parties = [];
 
+    /// <summary>A participant of a request. The server neither requests nor votes, so one of its names means an older API key.</summary>
+    public Task<Party> OfAsync(Principal name) => ReadAsync(name, key: null);
+
+    /// <summary>The actor of a logged change. Nobody is behind the server's own changes.</summary>
     /// <param name="key">The API key that was used; null if it is not known.</param>
-    public async Task<Party> OfAsync(Principal name, Guid? key = null)
+    public async Task<Party> OfAsync(Principal name, Guid? key) =>
+        key is null && ServerNames.Contains(name) ? new Party(name, [name], [], []) : await ReadAsync(name, key);
+
+    private async Task<Party> ReadAsync(Principal name, Guid? key)
     {
         if (parties.TryGetValue((name, key), out var known))
             return known;

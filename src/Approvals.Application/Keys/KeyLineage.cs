@@ -27,7 +27,7 @@ public sealed class KeyLineage(IKeyCreators creators, PersonDirectory people)
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
     public async Task<IReadOnlyList<Participant>> CreatorsOfAsync(Principal actor, Guid? keyId, CancellationToken cancellationToken)
     {
-        if (actor.Kind != PrincipalKind.Service || (keyId is null && ServerNames.Contains(actor)))
+        if (actor.Kind != PrincipalKind.Service)
             return [];
         var first = keyId is { } id
             ? await creators.OfKeyAsync(id, cancellationToken)

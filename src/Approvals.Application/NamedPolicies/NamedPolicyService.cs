@@ -3,6 +3,7 @@ using Approvals.Application.Access;
 using Approvals.Application.AdminLog;
 using Approvals.Application.Protection;
 using Approvals.Domain;
+using Approvals.Domain.Creation;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.NamedPolicies.Examples;
 using Approvals.Domain.Policy;
@@ -74,7 +75,7 @@ public sealed class NamedPolicyService(INamedPolicyStore store, AccessCache cach
     public async Task<PolicyPutResult> PutAsync(
         string name, PolicyDocument draft, Caller caller, IReadOnlyList<int>? versions, bool isDryRun, string? source, CancellationToken cancellationToken)
     {
-        var (document, errors) = Validate(draft);
+        var (document, errors) = await ValidateAsync(name, draft, cancellationToken).ConfigureAwait(false);
         if (document is null)
             return new PolicyPutResult(null, IsNew: false) { Errors = errors };
         while (true)
@@ -134,12 +135,20 @@ public sealed class NamedPolicyService(INamedPolicyStore store, AccessCache cach
     }
 
     /// <returns>The policy as it would be stored, or its errors and failing examples.</returns>
-    internal (PolicyDocument? Document, IReadOnlyDictionary<string, string[]> Errors) Validate(PolicyDocument draft)
+    internal async Task<(PolicyDocument? Document, IReadOnlyDictionary<string, string[]> Errors)> ValidateAsync(
+        string name, PolicyDocument draft, CancellationToken cancellationToken)
     {
         var (document, errors) = PolicyValidator.Validate(draft, defaults);
-        return document is not null && ExampleRunner.Failures(document, defaults) is { Count: > 0 } failures
-            ? (null, failures)
-            : (document, errors);
+        if (document is null)
+            return (null, errors);
+        if (LiteralNames.NeedCheck(draft))
+        {
+            var versions = await VersionsAsync(name, cancellationToken).ConfigureAwait(false);
+            if (LiteralNames.FindErrors(draft, [.. versions.Select(version => version.Document)]) is { Count: > 0 } invalid)
+                return (null, invalid);
+        }
+
+        return ExampleRunner.Failures(document, defaults) is { Count: > 0 } failures ? (null, failures) : (document, errors);
     }
 
     /// <inheritdoc cref="INamedPolicyStore.AppendAsync"/>

@@ -12,8 +12,10 @@ public sealed class PolicyBatches(NamedPolicyService policies, INamedPolicyStore
         IReadOnlyList<PolicyEdit> edits, Caller caller, bool isDryRun, CancellationToken cancellationToken)
     {
         var errors = new Dictionary<string, string[]>(StringComparer.Ordinal);
+        var valid = new List<PolicyEdit>();
         // The order is fixed, so that the same files are always the same change.
-        var valid = edits.OrderBy(edit => edit.Name, StringComparer.Ordinal).Select(edit => Validate(edit, errors)).ToList();
+        foreach (var edit in edits.OrderBy(edit => edit.Name, StringComparer.Ordinal))
+            valid.Add(await ValidateAsync(edit, errors, cancellationToken));
         if (errors.Count > 0)
             return new PolicyBatchResult([], []) { Errors = errors };
         while (true)
@@ -39,11 +41,11 @@ public sealed class PolicyBatches(NamedPolicyService policies, INamedPolicyStore
         }
     }
 
-    private PolicyEdit Validate(PolicyEdit edit, Dictionary<string, string[]> errors)
+    private async Task<PolicyEdit> ValidateAsync(PolicyEdit edit, Dictionary<string, string[]> errors, CancellationToken cancellationToken)
     {
         if (edit.Document is null)
             return edit;
-        var (document, faults) = policies.Validate(edit.Document);
+        var (document, faults) = await policies.ValidateAsync(edit.Name, edit.Document, cancellationToken);
         foreach (var (field, messages) in faults)
             errors[$"policies.{edit.Name}.{field}"] = messages;
         return edit with { Document = document };

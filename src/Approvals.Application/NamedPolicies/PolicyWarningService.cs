@@ -87,6 +87,7 @@ public sealed class PolicyWarningService(
         && pattern.NamesGroups && !known.Exists(pattern.Matches);
 
     private static IEnumerable<(string Path, string Prefix)> PrefixesIn(StageSpec? stage) => (stage?.AllRules() ?? [])
+        .Where(entry => entry.Rule.HasLookup())
         .SelectMany(entry => (entry.Rule.From ?? []).Select(name => Lookup.Parse(name)?.GroupPrefix()).OfType<string>()
             .Select(prefix => (entry.Path, Prefix: prefix)))
         .DistinctBy(entry => entry.Prefix, StringComparer.Ordinal);

@@ -30,7 +30,7 @@ internal static partial class DecisionText
             return $"The approval was revoked by {quote(NameOf(revocation.By))}";
         if (decision.Outcome == Outcome.Approved && !counts)
             return $"The approval expired at {approval.ValidUntil:yyyy-MM-dd HH:mm} UTC. Re-run the workflow to request a new one";
-        if (decision.By is [var actor] && ServerNames.Contains(actor))
+        if (decision.By is [var actor] && ServerNames.ActsOnRequests(actor))
             return $"{decision.Outcome} automatically";
         var names = decision.By.Take(MostNames).Select(person => quote(NameOf(person))).ToList();
         if (names.Count == 0)

@@ -44,10 +44,10 @@ internal static class PolicySpecReader
         var people = new List<Principal>(names.Count);
         for (var i = 0; i < names.Count; i++)
         {
-            if (Lookup.IsMeant(names[i]))
-                errors.Add($"{field}[{i}]", "A lookup is allowed only in the from list of a rule, in the stages of a named policy.");
-            else if (Principal.TryParse(names[i], out var principal))
+            if (Principal.TryParse(names[i], out var principal))
                 people.Add(principal);
+            else if (Lookup.IsMeant(names[i]))
+                errors.Add($"{field}[{i}]", LiteralNames.MisplacedLookup);
             else
                 errors.Add($"{field}[{i}]", Principal.DescribeError(names[i], "Must be user:NAME, group:NAME, or service:NAME."));
         }
@@ -91,7 +91,7 @@ internal static class PolicySpecReader
         errors.Add(field, "Each rule must be an object with from and min.", when: rule is null);
         CheckMin(errors, field + ".min", rule?.Min);
         var names = rule?.From ?? [];
-        if (rule?.Fallback is null && !names.Any(Lookup.IsMeant))
+        if (rule?.Fallback is null && rule?.HasLookup() != true)
             return new Rule(People(errors, field + ".from", names), rule?.Min ?? 1) { When = rule?.When };
 
         const string NoFallback = "List who approves if a lookup finds nothing, or if too few approvers can vote.";

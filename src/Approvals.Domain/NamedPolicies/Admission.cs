@@ -66,6 +66,8 @@ public sealed record Admission
         var (request, errors) = CreateRequestValidator.Validate(draft, caller.Name, defaults, starters: starters);
         if (request is null)
             return new Admission { Errors = errors };
+        if (LiteralNames.NeedCheck(draft))
+            return new Admission { Errors = LiteralNames.FindErrors(draft, []) };
         if (draft.Policy is null && !policies.IsBound(caller) && !isPolicyRequired)
             return draft.Allowance is null ? Accept(request, caller) : new Admission { Errors = OnlyPoliciesOffer };
         return RefuseWithoutPolicy(draft.Policy, caller, policies);

@@ -157,11 +157,12 @@ public static class PolicyValidator
     };
 
     private static List<RuleSpec>? Stored(IReadOnlyList<RuleSpec?>? rules) =>
-        rules?.Select(rule => rule! with { From = Folded(rule.From), Fallback = Folded(rule.Fallback) }).ToList();
+        rules?.Select(rule => rule! with { From = Folded(rule.From, rule.HasLookup()), Fallback = Folded(rule.Fallback) }).ToList();
 
     /// <summary>Stores false like an omitted field, so that it is no difference between versions, and older nodes can read it.</summary>
     private static bool? TrueOrOmitted(bool? flag) => flag == true ? true : null;
 
-    private static List<string>? Folded(IReadOnlyList<string?>? names) =>
-        names?.Select(name => Lookup.Parse(name)?.Text ?? Principal.Parse(name!).Text).Distinct(StringComparer.Ordinal).ToList();
+    private static List<string>? Folded(IReadOnlyList<string?>? names, bool hasLookup = false) => names?
+        .Select(name => hasLookup && Lookup.Parse(name) is { } lookup ? lookup.Text : Principal.Parse(name!).Text)
+        .Distinct(StringComparer.Ordinal).ToList();
 }

@@ -1,6 +1,6 @@
 namespace Approvals.Domain.Principals;
 
-/// <summary>The names under which the server records its own actions. No new API key can have one of them.</summary>
+/// <summary>The names under which the server records its own actions. Only older API keys and their replacements share them.</summary>
 public static class ServerNames
 {
     /// <summary>Server commands, settings, and the ends of administration requests.</summary>
@@ -13,6 +13,9 @@ public static class ServerNames
     public static Principal Directory { get; } = Principal.Service("directory");
 
     public static bool Contains(Principal name) => name == Server || name == Retention || name == IdentityProvider || name == Directory;
+
+    /// <summary>True for the names under which the server cancels, revokes and erases requests.</summary>
+    public static bool ActsOnRequests(Principal name) => name == Server || name == Retention;
 
     /// <summary>The name under which a caller is logged. An older key with one of the server's names gets a suffix.</summary>
     public static Principal OfCaller(Principal name) => Contains(name) ? Principal.Service($"{name.Name} (api key)") : name;

@@ -47,7 +47,7 @@ public sealed record StageSpec(
                 yield return $"rules[{index}].when";
             if (rule?.Fallback is not null)
                 yield return $"rules[{index}].fallback";
-            if (rule?.From?.Any(Lookup.IsMeant) == true)
+            if (rule?.HasLookup() == true)
                 yield return $"rules[{index}].from";
         }
     }

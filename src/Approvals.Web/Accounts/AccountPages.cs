@@ -73,6 +73,8 @@ internal static class AccountPages
         if (form.Errors.Count > 0)
             return Refuse(form, StatusCodes.Status422UnprocessableEntity);
         var spec = form.ToBody().ToSpec();
+        if (await UserNames.FindErrorAsync(spec.Name, accounts, context.RequestAborted) is { } invalid)
+            return Refuse(form.WithError("name", invalid), StatusCodes.Status422UnprocessableEntity);
         if (emails.IsRequired && mailer.FindObstacle(spec.Name) is { } obstacle)
             return Refuse(form.WithError("name", obstacle), StatusCodes.Status422UnprocessableEntity);
         // A reset has consequences that this form does not explain.

@@ -25,8 +25,8 @@ internal static class DecisionText
         };
     }
 
-    /// <summary>True for the names under which the server cancels, revokes and erases requests.</summary>
-    public static bool IsServer(Principal actor) => actor == ServerNames.Server || actor == ServerNames.Retention;
+    /// <inheritdoc cref="ServerNames.ActsOnRequests"/>
+    public static bool IsServer(Principal actor) => ServerNames.ActsOnRequests(actor);
 
     /// <summary>The outcome and its cause, without the people who decided.</summary>
     public static string WithoutNames(Outcome outcome, Cause cause) => outcome + cause switch

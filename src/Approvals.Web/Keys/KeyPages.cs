@@ -48,7 +48,7 @@ internal static class KeyPages
         ForOperators(context) ?? Page.Of<NewKeyPage>(await ReadFormAsync(context, KeyForm.Empty));
 
     private static async Task<IResult> Create(
-        HttpContext context, ApiKeyService keys, PolicyChanges policies, TimeProvider time)
+        HttpContext context, ApiKeyService keys, IApiKeyStore store, PolicyChanges policies, TimeProvider time)
     {
         if (ForOperators(context) is { } refusal)
             return refusal;
@@ -56,6 +56,7 @@ internal static class KeyPages
         var errors = new ValidationErrors();
         var body = form.ToBody(time.GetUtcNow());
         body.Check(errors, time.GetUtcNow());
+        await body.CheckNewNameAsync(errors, store, context.RequestAborted);
         if (errors.Any)
             return await RefuseAsync("Fix the errors below.", StatusCodes.Status422UnprocessableEntity);
         var spec = body.ToSpec() with { LifetimeDays = form.LifetimeDays };

@@ -30,7 +30,7 @@ internal sealed class DraftSaving(
             ? await changes.SaveAsync(model.Name, draft.Document, caller, model.Version, context.RequestAborted)
             : await policies.PutAsync(model.Name, draft.Document, caller, [model.Version], isDryRun: true, context.RequestAborted);
         if (result.Errors is { } errors)
-            return await view.RejectAsync(context, model, [.. PolicyJson.Messages(errors)]);
+            return await view.RejectAsync(context, model, [.. EditorView.MessagesOf(model, errors)]);
         if (result.Policy is null)
             return await ResolveConflictAsync(context, form, model, draft);
         if (isSaving)

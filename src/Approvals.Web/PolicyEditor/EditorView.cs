@@ -40,13 +40,16 @@ internal sealed class EditorView(PolicyChanges changes, DraftTrials trials, Requ
     public NamedPolicy? Validate(HttpContext context, EditorModel model, PolicyDocument document, List<string> errors)
     {
         var (valid, faults) = PolicyValidator.Validate(document, defaults);
-        errors.AddRange(PolicyJson.Messages(faults).Select(message => model.Fields is null ? message : FormMessage.Of(message)));
+        errors.AddRange(MessagesOf(model, faults));
         return valid is null ? null : new NamedPolicy(PolicyValidator.IsName(model.Name) ? model.Name : "draft", model.Version + 1, valid)
         {
             UpdatedAt = time.GetUtcNow(),
             UpdatedBy = context.Person().Name,
         };
     }
+
+    public static IEnumerable<string> MessagesOf(EditorModel model, IReadOnlyDictionary<string, string[]> faults) =>
+        PolicyJson.Messages(faults).Select(message => model.Fields is null ? message : FormMessage.Of(message));
 
     private static bool IsStored(NamedPolicy? draft, NamedPolicy? current) =>
         draft is not null && current is not null && PolicyComparison.ChangedFields(current.Document, draft.Document).Count == 0;

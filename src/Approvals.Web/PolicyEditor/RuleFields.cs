@@ -54,7 +54,7 @@ public sealed record RuleFields(RuleSpec? Original)
             When = rule.When is null ? null : ConditionFields.Of(rule.When, form),
         };
         var names = rule.From ?? [];
-        if (!names.Any(Lookup.IsMeant))
+        if (!rule.HasLookup())
             return fields with { Approvers = PrincipalLines.Text(names) };
         if (names is [Manager or Owner])
             return fields with { Source = names[0]! };
@@ -94,6 +94,8 @@ public sealed record RuleFields(RuleSpec? Original)
         };
         if (Source == Group && (GroupPrefix.Length == 0 || GroupField.Length == 0))
             errors.Add($"Approvers of {label}: Enter the start of the group's name, and the field that completes it.");
+        else if (Source == Group && Fallback.Length == 0)
+            errors.Add($"Fallback of {label}: List who approves if the field names no known group.");
         // An alternative that was left empty would let any approver complete the stage.
         if (approvers is null && Original is null)
             errors.Add($"Approvers of {label}: Add people or groups, or remove the rule.");

@@ -17,7 +17,9 @@ public sealed class PolicyEditorRuleTests(SharedBrowserTestHost shared)
         await editor.ClickAsync("insert-stage:1", ("fallback-0", "cfo"));
         await editor.ClickAsync("review", ("source-1", "group"), ("fallback-1", "group:platform"));
         editor.Text.ShouldContain("Approvers of stage 2: Enter the start of the group's name");
-        await editor.SaveAsync(("group-prefix-1", "owners-"), ("group-field-1", "project"));
+        await editor.ClickAsync("review", ("group-prefix-1", "owners-"), ("group-field-1", "project"), ("fallback-1", ""));
+        editor.Text.ShouldContain("Fallback of stage 2: List who approves");
+        await editor.SaveAsync(("fallback-1", "group:platform"));
 
         await editor.ShouldHaveStoredAsync(
             "stages",

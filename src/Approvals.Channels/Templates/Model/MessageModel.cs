@@ -346,7 +346,7 @@ internal static class DecisionModel
     };
 
     public static string By(Principal actor, ShownNames names) =>
-        ServerNames.Contains(actor) ? "automatically" : "by " + names.Text(actor);
+        ServerNames.ActsOnRequests(actor) ? "automatically" : "by " + names.Text(actor);
 
     private static string? InputsOf(Approval.Decided approval) =>
         InputValues.Describe(approval.Request.Inputs, approval.Decision.Inputs) is { Count: > 0 } lines

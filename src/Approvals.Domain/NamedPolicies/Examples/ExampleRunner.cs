@@ -66,7 +66,7 @@ public static class ExampleRunner
         && (expected.Approvers is not { } names
             || names.Select(Folded).ToHashSet(StringComparer.Ordinal).SetEquals(actual.Approvers ?? []));
 
-    private static string? Folded(string? name) => Lookup.Parse(name)?.Text ?? Principal.Parse(name!).Text;
+    private static string? Folded(string? name) => Principal.TryParse(name, out var principal) ? principal.Text : Lookup.Parse(name)?.Text;
 
     private static bool HasSameStages(IReadOnlyList<string?> expected, IReadOnlyList<string?> actual) =>
         expected.Order(StringComparer.Ordinal).SequenceEqual(actual.Order(StringComparer.Ordinal), StringComparer.Ordinal);

@@ -92,7 +92,7 @@ public static class ExampleSpecReader
             TextRules.OneLine(errors, field + ".stages", stage, TextRules.MaxId);
         foreach (var name in expect?.Approvers ?? [])
         {
-            var isValid = Lookup.Parse(name) is { Pointer: null } || (!Lookup.IsMeant(name) && Principal.TryParse(name, out _));
+            var isValid = Lookup.Parse(name) is { Pointer: null } || Principal.TryParse(name, out _);
             errors.Add(
                 field + ".approvers", "Each approver must be user:NAME, group:NAME, service:NAME, manager, or owner.", when: !isValid);
         }

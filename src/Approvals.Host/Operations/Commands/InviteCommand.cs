@@ -40,11 +40,22 @@ internal static class InviteCommand
             return ExitCodes.Usage;
         }
 
+        return await AccountDatabase.UseAsync(
+            context.Settings, services => IssueAsync(context, services, body.ToSpec(), cancellationToken), cancellationToken);
+    }
+
+    private static async Task<int> IssueAsync(
+        CommandContext context, IServiceProvider services, InvitationSpec spec, CancellationToken cancellationToken)
+    {
+        if (await UserNames.FindErrorAsync(spec.Name, services.GetRequiredService<ILocalAccountStore>(), cancellationToken) is { } error)
+        {
+            await context.Errors.WriteLineAsync($"name: {error}");
+            return ExitCodes.Usage;
+        }
+
         var settings = context.Settings;
-        var issued = await AccountDatabase.UseAsync(
-            settings,
-            services => services.GetRequiredService<Invitations>().IssueAsServerAsync(body.ToSpec(), cancellationToken),
-            cancellationToken) ?? throw new InvalidOperationException(Problems.NameTaken.Detail);
+        var issued = await services.GetRequiredService<Invitations>().IssueAsServerAsync(spec, cancellationToken)
+            ?? throw new InvalidOperationException(Problems.NameTaken.Detail);
         var url = ServerUrl.Of(settings.PublicUrl, settings.ListenAddresses);
         await context.Output.WriteLineAsync((url ?? ServerUrl.Fallback) + issued.Path);
         await context.Errors.WriteLineAsync($"The link works once and expires in {Invitations.Lifetime.TotalHours:0} hours.");
