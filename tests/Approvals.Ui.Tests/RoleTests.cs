@@ -102,6 +102,7 @@ public sealed class RoleTests : IAsyncLifetime
         await owen.GoAsync(owen.Link("Policies"));
         await owen.GoAsync(owen.Link("New policy"));
         await owen.TypeAsync(owen.Page.Locator("#name"), "releases");
+        await owen.TypeAsync(owen.Page.Locator("#requesters-entry"), "releaser@example.com");
         await owen.TypeAsync(owen.Page.GetByRole(AriaRole.Combobox, new() { Name = "Approvers" }), "ann@example.com\nbob@example.com");
         await owen.GoAsync(owen.Button("Review changes"));
         await owen.GoAsync(owen.Button("Save policy"));
