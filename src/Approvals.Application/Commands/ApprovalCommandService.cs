@@ -5,6 +5,7 @@ using Approvals.Application.Holds;
 using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Application.Review;
+using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Participants;
 using Approvals.Facts.Notices;
@@ -19,7 +20,7 @@ namespace Approvals.Application.Commands;
 public sealed class ApprovalCommandService(
     IApprovalGateway gateway, IApprovalReader reader, CommandResolver resolver, CommandSchemaGuard schema, WaitingRequestApprover waiting,
     IDeliveryLog deliveries, OperatorCommandSender operators, RequestNoticeReader notices, FreezeCache? freezes = null,
-    AllowanceWithdrawal? withdrawal = null)
+    AllowanceWithdrawal? withdrawal = null, DatabaseClock? clock = null)
 {
     /// <summary>Sends any command on an existing approval. The approval's entity checks the caller's permissions.</summary>
     /// <returns>Without the approval if the caller may not see it.</returns>
@@ -72,7 +73,7 @@ public sealed class ApprovalCommandService(
         if (command is not ApprovalCommand.CastVote { Verdict: Verdict.Approve } vote)
             return false;
         var current = await notices.ReadAsync(shown.Current, vote.Caller, cancellationToken);
-        return NoticeKeys.HasUnseen(shown.Keys, NoticeKeys.Of(shown.Current, current));
+        return NoticeKeys.IsOutdated(shown.Keys, shown.Current, current, clock?.HoldOf(shown.Current));
     }
 
     private Task<CommandResult> DispatchAsync(Guid id, ApprovalCommand command, CancellationToken cancellationToken)

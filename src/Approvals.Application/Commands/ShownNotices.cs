@@ -8,7 +8,7 @@ namespace Approvals.Application.Commands;
 /// <param name="Keys">The <see cref="NoticeKeys"/> that the form contained.</param>
 public sealed record ShownNotices(Approval Current, string Keys)
 {
-    /// <summary>The refusal of an approving vote whose form lacked a current notice.</summary>
+    /// <summary>The refusal of an approving vote whose form lacked a current notice, or promised a hold that has changed.</summary>
     public static Refusal Outdated { get; } = new(
         RefusalCode.VersionMismatch,
         "Your vote wasn't recorded, because there is new information about this request. Read it, and try again.");

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Approvals.Common.Text;
 using Approvals.Domain;
 using Approvals.Domain.Agreement;
+using Approvals.Domain.Holds;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Preferences;
 using Approvals.Facts.Notices;
@@ -28,7 +29,7 @@ internal static class SlackDialog
     /// <param name="interaction">A click, or the submission of an outdated dialog, whose answers are kept.</param>
     /// <returns>Null if a dialog cannot show everything.</returns>
     public static JsonObject? ForApproval(
-        SlackInteraction interaction, Approval approval, IReadOnlyList<RequestNotice> notices, string progress)
+        SlackInteraction interaction, Approval approval, IReadOnlyList<RequestNotice> notices, Hold? hold, string progress)
     {
         var form = new VoteForm(approval);
         var outdated = interaction as SlackInteraction.ViewSubmission;
@@ -40,15 +41,17 @@ internal static class SlackDialog
             .. SlackInputs.Blocks(approval.Request.Inputs, form, outdated?.Typed),
             Remark("Comment", approval.Request.RequireComment, outdated?.Text),
         ];
+        if (NoticeKeys.HasHoldChanged(interaction.Question.SeenNotices, approval, hold))
+            blocks.Insert(0, Section("⚠️ The hold that you saw no longer applies."));
         if (outdated is not null)
             blocks.InsertRange(0, [Section(NewInformation), new JsonObject { ["type"] = "divider" }]);
-        var shown = interaction.Question with { FixedInputs = form.Fixed?.Text, SeenNotices = NoticeKeys.Of(approval, notices) };
+        var shown = interaction.Question with { FixedInputs = form.Fixed?.Text, SeenNotices = NoticeKeys.Of(approval, notices, hold) };
         return blocks.Count <= MaxBlocks && SlackInputs.Fit(form) ? Modal(Verdict.Approve, shown, blocks) : null;
     }
 
-    /// <summary>True if a notice, an earlier answer or a fixed value has changed since the dialog was written.</summary>
-    public static bool IsOutdated(SlackQuestion shown, Approval approval, IReadOnlyList<RequestNotice> notices) =>
-        NoticeKeys.HasUnseen(shown.SeenNotices, NoticeKeys.Of(approval, notices))
+    /// <summary>True if a notice, the hold, an earlier answer or a fixed value has changed since the dialog was written.</summary>
+    public static bool IsOutdated(SlackQuestion shown, Approval approval, IReadOnlyList<RequestNotice> notices, Hold? hold) =>
+        NoticeKeys.IsOutdated(shown.SeenNotices, approval, notices, hold)
         || shown.FixedInputs != new VoteForm(approval).Fixed?.Text;
 
     public static JsonObject Plain(string text) => new() { ["type"] = "plain_text", ["emoji"] = false, ["text"] = text };

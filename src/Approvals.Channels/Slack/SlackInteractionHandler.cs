@@ -6,11 +6,13 @@ using Approvals.Application.Commands;
 using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Application.Stranding;
+using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Agreement;
 using Approvals.Domain.Inbox;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Facts.Notices;
 using Microsoft.Extensions.Logging;
 
 namespace Approvals.Channels.Slack;
@@ -28,6 +30,7 @@ public sealed class SlackInteractionHandler(
     CallerResolver callers,
     StrandedRequests stranded,
     PublicLinks links,
+    DatabaseClock clock,
     ILogger<SlackInteractionHandler> log)
 {
     private const string NewInformation =
@@ -72,9 +75,17 @@ public sealed class SlackInteractionHandler(
         if (!AvailableActions.Of(approval, caller, approval.UpdatedAt, dialog.Question.Revision).Approve.IsOpen)
             return null;
         var notices = await updater.ReadNoticesAsync(approval, caller, cancellationToken);
-        if (!SlackDialog.IsOutdated(dialog.Question, approval, notices))
+        if (!SlackDialog.IsOutdated(dialog.Question, approval, notices, clock.HoldOf(approval)))
             return null;
-        return SlackDialog.ForApproval(dialog, approval, notices, await updater.ReadProgressAsync(approval, person, cancellationToken));
+        return await WriteDialogAsync(dialog, approval, notices, person, cancellationToken);
+    }
+
+    private async Task<JsonObject?> WriteDialogAsync(
+        SlackInteraction interaction, Approval approval, IReadOnlyList<RequestNotice> notices, Principal person, CancellationToken token)
+    {
+        var hold = clock.HoldOf(approval);
+        var progress = await updater.ReadProgressAsync(approval, person, hold, token);
+        return SlackDialog.ForApproval(interaction, approval, notices, hold, progress);
     }
 
     private async Task ActAsync(SlackInteraction interaction, Principal person, Approval approval, CancellationToken cancellationToken)
@@ -115,8 +126,7 @@ public sealed class SlackInteractionHandler(
                 await OpenDialogAsync(click, SlackDialog.ForRejection(click.Question, approval), cancellationToken);
                 break;
             case SlackInteraction.BlockAction click:
-                var progress = await updater.ReadProgressAsync(approval, person, cancellationToken);
-                if (SlackDialog.ForApproval(click, approval, notices, progress) is { } view)
+                if (await WriteDialogAsync(click, approval, notices, person, cancellationToken) is { } view)
                     await OpenDialogAsync(click, view, cancellationToken);
                 else
                     await ReplyAsync(click, NeedsReview(click), cancellationToken);
@@ -146,7 +156,7 @@ public sealed class SlackInteractionHandler(
         }
         else if (!dialog.Question.Message.IsPrivate && after is Approval.Pending && after.VoteOf(person) is not null)
         {
-            var progress = await updater.ReadProgressAsync(after, person, cancellationToken);
+            var progress = await updater.ReadProgressAsync(after, person, checkedHold: null, cancellationToken);
             await ReplyAsync(dialog, $"Your vote was recorded. {progress}", cancellationToken);
         }
     }

@@ -7,6 +7,7 @@ using Approvals.Application.Silence;
 using Approvals.Application.Timers;
 using Approvals.Channels.Templates.Model;
 using Approvals.Domain;
+using Approvals.Domain.Holds;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
@@ -49,10 +50,10 @@ public sealed class SlackMessageUpdater(
         notices.ReadAsync(approval, caller, cancellationToken);
 
     /// <summary>The line of progress that the message of a pending request shows.</summary>
-    public async Task<string> ReadProgressAsync(Approval approval, Principal person, CancellationToken cancellationToken)
+    public async Task<string> ReadProgressAsync(Approval approval, Principal person, Hold? checkedHold, CancellationToken cancellationToken)
     {
         var card = await CardOf(approval, person, isPrivate: true, isAsked: true).WithDisplayNamesAsync(displayNames, cancellationToken);
-        return ProgressLine.Of(card, MessageNames.Of(card))!;
+        return ProgressLine.Of(card, MessageNames.Of(card), checkedHold)!;
     }
 
     /// <inheritdoc cref="SlackMessenger.OffersApprove"/>

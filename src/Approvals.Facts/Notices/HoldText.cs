@@ -22,6 +22,8 @@ public static class HoldText
         var end = hold.Until is { } until ? $"ends on {writeTime(until)}" : "is lifted";
         var reason = string.IsNullOrWhiteSpace(hold.Reason) ? "" : $" (“{NoticeText.Line(hold.Reason, MaxReason)}”)";
         var text = $"{start} until the freeze{reason} {end}.";
+        if (!hold.Ready)
+            text += " An operator can lift the freeze or exempt the request at any time.";
         return notBefore is { } earliest ? $"{text} Its start time is {writeTime(earliest)}." : text;
     }
 }

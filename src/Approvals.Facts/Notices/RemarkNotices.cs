@@ -54,6 +54,8 @@ public sealed class RemarkNotices
 
         foreach (var comment in approval.Comments)
             yield return new Remark(comment.By, "commented", comment.At, comment.Text, IsRejection: false);
+        foreach (var (by, reason, _, at) in approval.Exemptions)
+            yield return new Remark(by, "exempted the request from a freeze", at, reason, IsRejection: false, IsRoutine: true);
     }
 
     /// <summary>The reason for a delegation often tells the delegate what to check. An operator may have written it.</summary>

@@ -7,6 +7,7 @@ using Approvals.Domain.Principals;
 using Approvals.Facts.Artifacts;
 using Approvals.Facts.Notices;
 using Approvals.Facts.Offers;
+using Approvals.Http.Answers;
 using Approvals.Web.Facts;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
@@ -35,7 +36,7 @@ public sealed record ShownRequest(MarkupString Html, ApproveOffer Offer)
     public static async Task<ShownRequest> InFullAsync(HttpContext context, FactsModel facts, Caller? reader)
     {
         var (content, notices) = await ContentOfAsync(context, facts.Approval, reader);
-        var keys = NoticeKeys.Of(facts.Approval, notices);
+        var keys = NoticeKeys.Of(facts.Approval, notices, context.DatabaseClock().HoldOf(facts.Approval));
         var shown = await RenderAsync<FullContent>(context, content, new FullContentModel(facts, content));
         var reviewReason = shown.Offer.Omission ?? SignInRule.ReviewReasonOf(facts.Approval.Request);
         return shown with { ShownKeys = keys, Offer = new ApproveOffer(reviewReason) };
@@ -55,7 +56,7 @@ public sealed record ShownRequest(MarkupString Html, ApproveOffer Offer)
         var blocking = notices.Where(notice => notice is { IsWarning: true, AllowsBulkApproval: false });
         return await RenderAsync<ShortContent>(context, content, model) with
         {
-            ShownKeys = NoticeKeys.Of(approval, notices),
+            ShownKeys = NoticeKeys.Of(approval, notices, context.DatabaseClock().HoldOf(approval)),
             BlockingNotices = [.. blocking.Select(notice => notice.Text(at => LocalTime.Text(at, context.Zone())))],
         };
     }

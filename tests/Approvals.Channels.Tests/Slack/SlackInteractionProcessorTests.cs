@@ -28,7 +28,8 @@ public sealed class SlackInteractionProcessorTests
         var time = new FakeTimeProvider();
         // The handler looks the person up first, so this test needs none of its other dependencies.
         var handler = new SlackInteractionHandler(
-            options, api, directory, null!, null!, null!, null!, null!, Messages.Links, NullLogger<SlackInteractionHandler>.Instance);
+            options, api, directory, null!, null!, null!, null!, null!, Messages.Links, null!,
+            NullLogger<SlackInteractionHandler>.Instance);
         using var worker = new SlackInteractionProcessor(queue, handler, time, NullLogger<SlackInteractionProcessor>.Instance);
         queue.TryEnqueue(new SlackInteraction.BlockAction("payload", "U0ANN", Verdict.Approve, new SlackQuestion(Guid.NewGuid(), 1, new SlackReference("D0ANN", "1")))
         {

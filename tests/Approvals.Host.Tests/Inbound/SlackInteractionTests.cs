@@ -548,6 +548,34 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         await ShouldBeUndecidedAsync(approval);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Slack_dialog_asks_again_after_its_hold_has_ended(bool isExempted)
+    {
+        var (root, requester, name) = (User.Of("root", ["operator"]), User.Of($"ci-{number}@example.com", ["requester"]), $"held-{number}");
+        var policy = new { requesters = new[] { "user:" + requester.Name }, approvers = new[] { "user:" + ann.Email } };
+        (await service.SendAsync(root, HttpMethod.Put, "/api/policies/" + name, policy)).Expect(201);
+        var freeze = (await service.PostAsync(root, "/api/freezes", new { reason = "Outage", policies = new[] { name } })).Expect(201);
+        var approval = await service.CreateAsync(requester, new { title = "Deploy" });
+        await PressAsync("approve", approval, await PostAsync(approval), ann);
+        await Eventually.Async(() => ViewsOf(approval).Any());
+        var view = ViewsOf(approval).Single();
+        view.ToString().ShouldContain("it stays on hold");
+
+        if (isExempted)
+            (await approval.Post(root, "/exempt", new { reason = "Hotfix" })).Expect(200);
+        else
+            (await service.SendAsync(root, HttpMethod.Delete, "/api/freezes/" + freeze.String("id"))).Expect(204);
+        var updated = UpdatedView(await SubmitAsync(view, ann, ""));
+
+        updated.ToString().ShouldContain("The hold that you saw no longer applies.");
+        updated.ToString().ShouldNotContain("it stays on hold");
+        await ShouldBeUndecidedAsync(approval);
+        await SubmitAsync(updated, ann, "");
+        (await approval.Decided(requester)).Decision.GetProperty("outcome").GetString().ShouldBe("approved");
+    }
+
     [Fact]
     public async Task Slack_approve_button_opens_the_form_of_the_request_with_its_defaults()
     {

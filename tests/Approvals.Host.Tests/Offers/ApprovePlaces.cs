@@ -100,6 +100,8 @@ public sealed class ApprovePlaces : IAsyncLifetime
         (await service.PostAsync(Operator, $"/api/approvals/{id}/erase", new { reason = "Asked to." })).Status.ShouldBe(200);
     }
 
+    public async Task LiftAsync(string id) => (await service.SendAsync(Operator, HttpMethod.Delete, "/api/freezes/" + id)).Expect(204);
+
     public async Task<string> ReadHtmlAsync(string path) => (await service.GetAsync(Ann, path)).Text;
 
     public async Task<string> CreateAsync(object context, string? description = null, object? highlights = null) =>

@@ -121,6 +121,8 @@ public class BrowserTestSite : IAsyncLifetime
     /// <summary>Writes a version of a named policy.</summary>
     public Task PutPolicyAsync(string name, object policy) => SendAsync(HttpMethod.Put, $"{First.Url}/api/policies/{name}", "op@example.com", ["operator"], policy);
 
+    public Task LiftAsync(string id) => SendAsync(HttpMethod.Delete, $"{First.Url}/api/freezes/{id}", "op@example.com", ["operator"]);
+
     public Task RetractAsync(string id, string who) => SendAsync(HttpMethod.Delete, $"{First.Url}/api/approvals/{id}/vote", who, ["approver"]);
 
     public Task<JsonElement> CancelAsync(string id, string requester = "ci@example.com") => CallAsync(requester, ["requester"], $"{First.Url}/api/approvals/{id}/cancel", new { });

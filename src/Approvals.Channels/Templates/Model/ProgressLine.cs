@@ -1,5 +1,6 @@
 using Approvals.Channels.Formatting;
 using Approvals.Domain;
+using Approvals.Domain.Holds;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Preferences;
@@ -18,14 +19,20 @@ internal static class ProgressLine
     private const int MaxList = 300;
 
     /// <summary>The hold and the votes. The hold comes first, because a channel may cut the line.</summary>
-    public static string? Of(OutgoingMessage message, ShownNames names)
+    /// <param name="checkedHold">The hold to show in a dialog, which checks it again before it votes.</param>
+    public static string? Of(OutgoingMessage message, ShownNames names, Hold? checkedHold = null)
     {
         var approval = message.Approval;
-        var hold = HoldText.Of(approval.HoldAt(message.Now), approval.Request.NotBefore, at => LocalTime.Text(at, message.TimeZone));
+        var hold = HoldText.Of(checkedHold ?? HoldIn(message), approval.Request.NotBefore, at => LocalTime.Text(at, message.TimeZone));
         var isRepetition = message.Template == MessageTemplates.Decided && RepeatsDecision(approval);
         var votes = isRepetition ? null : VotesOf(approval, names);
         return hold is null || votes is null ? hold ?? votes : $"{hold} {votes}";
     }
+
+    /// <summary>A message that asks for votes can outlive a freeze, so it promises only the start time.</summary>
+    private static Hold? HoldIn(OutgoingMessage message) => message.Approval is Approval.Pending { Ready: null }
+        ? FreezeSet.None.HoldOf(message.Approval, message.Now)
+        : message.Approval.HoldAt(message.Now);
 
     /// <returns>Null for a revoked request, and for a request that was decided or became ready without an approving vote.</returns>
     private static string? VotesOf(Approval approval, ShownNames names)

@@ -299,6 +299,14 @@
       return Object.fromEntries(values);
     }
 
+    // Lifting a freeze is not an event of the request, so an open card can promise a hold that has ended.
+    async hasHoldChanged() {
+      const hold = () => this.place.querySelector("[data-hold]")?.textContent;
+      const shown = hold();
+      if (shown) await this.refresh(true);
+      return hold() !== shown;
+    }
+
     async decide(verdict) {
       const form = this.place.querySelector("form");
       const text = form.elements.namedItem("comment").value.trim() || null;
@@ -309,6 +317,10 @@
       // A decision by this vote is not announced like one by others.
       this.own = true;
       try {
+        if (verdict === "approve" && await this.hasHoldChanged()) {
+          this.say("Your vote wasn't recorded, because the hold has ended or changed. Check the request, and try again.");
+          return;
+        }
         const answer = await this.call(`/api/approvals/${encodeURIComponent(id)}/${verdict}`, body);
         const result = await answer.json();
         if (answer.ok) {

@@ -1,0 +1,99 @@
+using Approvals.Testing;
+
+namespace Approvals.Host.Tests.Offers;
+
+/// <summary>No place casts a vote under the promise of a hold that has ended. Each test freezes a dedicated server.</summary>
+[Trait("Tier", "Exhaustive")]
+public sealed class PromisedHoldTests : IAsyncLifetime
+{
+    private const string RequestPage = "request page";
+
+    private static readonly string Root = Tokens.Create("root@example.com", ["operator"], []);
+    private static readonly string Job = Tokens.Create("job@example.com", ["requester"], []);
+    private static readonly string[] Forms = [RequestPage, ApprovePlaces.Confirmation, ApprovePlaces.Bulk];
+    private static readonly string[] Approvers = ["user:ann@example.com", "user:bob@example.com"];
+
+    private readonly ApprovePlaces places = new();
+
+    public Task InitializeAsync() => places.InitializeAsync();
+
+    public Task DisposeAsync() => places.DisposeAsync();
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Open_form_casts_no_vote_after_its_hold_has_ended(bool isExempted)
+    {
+        foreach (var place in Forms)
+        {
+            var freeze = await FreezeAsync();
+            var id = await places.CreateAsAsync(Job, new { title = place, approvers = Approvers });
+            var confirm = await OpenAsync(place, id);
+
+            await (isExempted ? ExemptAsync(id) : places.LiftAsync(freeze));
+
+            (await confirm()).ShouldContain("there is new information", customMessage: place);
+            (await places.StatusAsync(id)).ShouldBe("pending", place);
+            confirm = await OpenAsync(place, id);
+            await confirm();
+            (await places.StatusAsync(id)).ShouldBe("approved", place);
+        }
+    }
+
+    [Fact]
+    public async Task Concurrent_vote_during_a_freeze_needs_no_second_confirmation()
+    {
+        await FreezeAsync();
+        foreach (var place in Forms)
+        {
+            var id = await places.CreateAsAsync(Job, new { title = place, approvers = Approvers, requireMinApprovers = 2 });
+            var confirm = await OpenAsync(place, id);
+
+            await places.VoteAsync(id, "approve", new { }, "bob@example.com");
+            await confirm();
+
+            (await places.ReadPageAsync("/approvals/" + id)).ShouldContain("It has its approvals", customMessage: place);
+        }
+    }
+
+    [Fact]
+    public async Task Only_confirmations_promise_a_hold_and_every_place_shows_an_exemption()
+    {
+        await FreezeAsync();
+        var id = await places.CreateAsync(new { build = 1 });
+        foreach (var place in (string[])[ApprovePlaces.Slack, ApprovePlaces.EmailText, ApprovePlaces.EmailHtml])
+            (await places.ReadAsync(place, id)).Text.ShouldNotContain("on hold", customMessage: place);
+        foreach (var place in (string[])[ApprovePlaces.Confirmation, ApprovePlaces.Card, ApprovePlaces.Bulk])
+            (await places.ReadAsync(place, id)).Text.ShouldContain("An operator can lift the freeze", customMessage: place);
+
+        await ExemptAsync(id);
+
+        (await places.ReadHtmlAsync($"/api/approvals/{id}/vote-warning")).ShouldContain("exempted the request from a freeze");
+        foreach (var place in ApprovePlaces.All)
+        {
+            var output = await places.ReadAsync(place, id);
+            output.Text.ShouldContain("exempted the request from a freeze", customMessage: place);
+            output.OffersApprove.ShouldBeTrue(place);
+        }
+    }
+
+    private async Task<string> FreezeAsync() =>
+        (await places.CallAsync(Root, "/api/freezes", new { reason = "Outage" })).Expect(201).String("id");
+
+    private Task ExemptAsync(string id) => places.ActAsAsync(Root, id, "exempt", new { reason = "Hotfix" });
+
+    /// <returns>A function that submits the form.</returns>
+    private async Task<Func<Task<string>>> OpenAsync(string place, string id)
+    {
+        var path = place switch
+        {
+            RequestPage => $"/approvals/{id}/approve",
+            ApprovePlaces.Bulk => "/approvals/batch",
+            _ => await places.LinkAsync(id),
+        };
+        var form = $"verdict=approve&ids={id}:1";
+        var html = await (place == ApprovePlaces.Confirmation ? places.ReadHtmlAsync(path) : places.PostAsync(path, form));
+        var keys = html.Split("name=\"notices\"")[1].Split('>')[0].Split('"').ElementAtOrDefault(1) ?? "";
+        return () => places.PostAsync(path, $"{form}&confirmed=yes&notices={Uri.EscapeDataString(keys)}");
+    }
+}
