@@ -9,8 +9,9 @@ public static class HoldText
 
     /// <param name="notBefore">The request's start time. It is named even when a freeze ends later, because a freeze can be lifted.</param>
     /// <param name="writeTime">Writes a time in the reader's time zone.</param>
+    /// <param name="validForMs">The request's validity, which limits how long a freeze can hold its votes.</param>
     /// <returns>Plain sentences without secrets; null if there is no hold.</returns>
-    public static string? Of(Hold? hold, DateTimeOffset? notBefore, Func<DateTimeOffset, string> writeTime)
+    public static string? Of(Hold? hold, DateTimeOffset? notBefore, Func<DateTimeOffset, string> writeTime, long? validForMs = null)
     {
         if (hold is null)
             return null;
@@ -24,6 +25,8 @@ public static class HoldText
         var text = $"{start} until the freeze{reason} {end}.";
         if (!hold.Ready)
             text += " An operator can lift the freeze or exempt the request at any time.";
+        if (!hold.Ready && validForMs is { } validity)
+            text += $" The request is rejected if the freeze delays it by over {ValueText.Parts(TimeSpan.FromMilliseconds(validity))}.";
         return notBefore is { } earliest ? $"{text} Its start time is {writeTime(earliest)}." : text;
     }
 }

@@ -31,7 +31,7 @@ internal static class OutcomePreview
         if (then.Ready is { } ready)
         {
             var end = ready.Hold.Kind == HoldKind.Freeze ? "the freeze ends" : "its start time";
-            return Sentence.Of($"Yours is the final approval. The request stays on hold until {end}.");
+            return Sentence.Of($"After yours, no more approvals are needed. The request stays on hold until {end}.");
         }
 
         var waiting = WaitingText.Of(view);

@@ -77,6 +77,21 @@ public sealed class PromisedHoldTests : IAsyncLifetime
         }
     }
 
+    [Fact]
+    public async Task Expiry_on_hold_is_disclosed_before_the_vote_and_in_later_messages()
+    {
+        const string Expiry = "rejected if the freeze delays it by over 1 h.";
+        await FreezeAsync();
+        var id = await places.CreateAsAsync(Job, new { title = "Payroll", approvers = Approvers, validForMs = 3_600_000 });
+        (await places.ReadPageAsync("/approvals/" + id)).ShouldContain(Expiry);
+        foreach (var place in (string[])[ApprovePlaces.Confirmation, ApprovePlaces.Card, ApprovePlaces.Bulk])
+            (await places.ReadAsync(place, id)).Text.ShouldContain(Expiry, customMessage: place);
+
+        await places.VoteAsync(id, "approve", new { });
+
+        (await places.ReadAsync(ApprovePlaces.Slack, id)).Text.ShouldContain("still on hold on");
+    }
+
     private async Task<string> FreezeAsync() =>
         (await places.CallAsync(Root, "/api/freezes", new { reason = "Outage" })).Expect(201).String("id");
 

@@ -23,10 +23,14 @@ internal static class ProgressLine
     public static string? Of(OutgoingMessage message, ShownNames names, Hold? checkedHold = null)
     {
         var approval = message.Approval;
-        var hold = HoldText.Of(checkedHold ?? HoldIn(message), approval.Request.NotBefore, at => LocalTime.Text(at, message.TimeZone));
+        var hold = HoldText.Of(checkedHold ?? HoldIn(message), approval.Request.NotBefore, Time, approval.Request.ValidForMs);
+        if (approval is Approval.Pending { Ready: not null, Deadline: { } deadline })
+            hold += $" If it's still on hold on {Time(deadline)}, it will be rejected.";
         var isRepetition = message.Template == MessageTemplates.Decided && RepeatsDecision(approval);
         var votes = isRepetition ? null : VotesOf(approval, names);
         return hold is null || votes is null ? hold ?? votes : $"{hold} {votes}";
+
+        string Time(DateTimeOffset at) => LocalTime.Text(at, message.TimeZone);
     }
 
     /// <summary>A message that asks for votes can outlive a freeze, so it promises only the start time.</summary>
