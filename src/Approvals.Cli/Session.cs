@@ -46,7 +46,6 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
 
     private bool hasFixedToken;
     private bool isTokenRenewed;
-    private bool isPersonal;
 
     public IEnumerable<Option> Options => [url, token, format];
 
@@ -76,6 +75,9 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
 
     /// <summary>True for hooks and MCP, which use the saved API key and never the personal sign-in.</summary>
     public bool IsForAgent { get; set; }
+
+    /// <summary>True if the last connection uses a personal sign-in.</summary>
+    public bool IsPersonal { get; private set; }
 
     public string? Environment(string name) => environment(name) is { Length: > 0 } value ? value : null;
 
@@ -130,7 +132,7 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
     public HttpMessageHandler NewHandler() => handler();
 
     /// <summary>Says in one line why a call failed and what to do.</summary>
-    public string Explain(ApprovalsException failure) => ErrorText.Of(failure, Address, isTokenRenewed, isPersonal, hasFixedToken);
+    public string Explain(ApprovalsException failure) => ErrorText.Of(failure, Address, isTokenRenewed, IsPersonal, hasFixedToken);
 
     /// <summary>The page on which people decide about an approval.</summary>
     public Uri PageOf(Guid id) => new(Address!, $"approvals/{id:D}");
@@ -171,7 +173,7 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
         var http = new HttpClient(through, disposeHandler: true) { BaseAddress = AddressOf(parsed) };
         var bearer = Checked(given ?? (HasToken(parsed) ? GivenToken(parsed) : SavedTokenFor(http.BaseAddress)));
         hasFixedToken = !string.IsNullOrEmpty(bearer);
-        isPersonal = bearer?.StartsWith(SavedLogin.PersonalPrefix, StringComparison.Ordinal) == true;
+        IsPersonal = bearer?.StartsWith(SavedLogin.PersonalPrefix, StringComparison.Ordinal) == true;
         if (bearer is not null)
             http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", bearer);
         return http;

@@ -29,7 +29,9 @@ internal static class AccountEndpoints
     private static JsonAnswer<CallerView> Me(HttpContext context)
     {
         var caller = context.GetRequiredCaller();
-        return JsonAnswer.Of(new CallerView(caller.Name, RoleNames.Of(caller.Roles), [.. caller.Groups.OrderBy(group => group.Text, StringComparer.Ordinal)]));
+        var groups = caller.Groups.OrderBy(group => group.Text, StringComparer.Ordinal);
+        var expiry = context.GetIdentity() is { IsPersonalToken: true } personal ? personal.Expires : null;
+        return JsonAnswer.Of(new CallerView(caller.Name, RoleNames.Of(caller.Roles), [.. groups]) { SignInExpiresAt = expiry });
     }
 
     private static async Task<Results<JsonAnswer<InvitationView>, Problem>> Invite(

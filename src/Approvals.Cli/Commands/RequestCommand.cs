@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Approvals.Cli.Login;
 using Approvals.Cli.Output;
 using Approvals.Client.Contracts;
 
@@ -42,6 +43,8 @@ internal static class RequestCommand
                 return ExitCodes.Ok;
             }
 
+            if (isWaiting)
+                await SignInExpiry.CheckAsync(session, session.PatientApi(parsed), request, parsed.GetValue(limit), cancellationToken);
             var client = isWaiting ? session.PatientClient(parsed) : session.Client(parsed);
             var chosen = parsed.GetValue(key) ?? Guid.NewGuid().ToString("N");
             // It is said before the request is sent, because whoever is interrupted from then on needs it to find the same request again.

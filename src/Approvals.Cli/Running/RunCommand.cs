@@ -5,6 +5,7 @@ using System.Text.Json.Nodes;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Commands;
 using Approvals.Cli.Help;
+using Approvals.Cli.Login;
 using Approvals.Cli.Output;
 using Approvals.Cli.Pins;
 using Approvals.Cli.Pins.Files;
@@ -121,6 +122,7 @@ internal sealed class RunCommand(Session session)
             return ExitCodes.Ok;
         }
 
+        await SignInExpiry.CheckAsync(session, api, request, parsed.GetValue(limit), cancellationToken);
         var client = session.PatientClient(parsed);
         var asking = new RunRequest(session, client, api, parsed.GetValue(key))
         {

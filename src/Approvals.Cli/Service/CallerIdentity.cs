@@ -1,3 +1,4 @@
 namespace Approvals.Cli.Service;
 
-internal sealed record CallerIdentity(string Principal, IReadOnlyList<string> Roles, IReadOnlyList<string> Groups);
+internal sealed record CallerIdentity(
+    string Principal, IReadOnlyList<string> Roles, IReadOnlyList<string> Groups, DateTimeOffset? SignInExpiresAt = null);

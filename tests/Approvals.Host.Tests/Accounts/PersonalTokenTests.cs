@@ -33,6 +33,23 @@ public sealed class PersonalTokenTests
         hook.Json.GetProperty("hookSpecificOutput").GetProperty("permissionDecision").GetString().ShouldBe("deny");
     }
 
+    [Theory]
+    [InlineData("vote", "rejected")]
+    [InlineData("", "pending")]
+    public async Task Preview_shows_whether_a_start_time_outlasts_the_token(string scope, string status)
+    {
+        await using var site = await StartAsync("sqlite");
+        using var ann = await site.JoinAsync(Ann, ["requester", "approver"]);
+        var token = await DeviceClient.SignInAsync(site.Host, ann, scope);
+        var now = TimeProvider.System.GetUtcNow();
+
+        var expiry = (await site.CallAsync(token, HttpMethod.Get, "/api/me")).Json.GetProperty("signInExpiresAt").GetDateTimeOffset();
+        var body = new { title = "Deploy", notBefore = now.AddHours(12), waitsForMs = (long)(expiry - now).TotalMilliseconds };
+        var preview = await site.CallAsync(token, HttpMethod.Post, "/api/approvals/preview", body);
+
+        preview.Json.GetProperty("status").ToString().ShouldBe(status, preview.Text);
+    }
+
     [Fact]
     public async Task Only_a_token_without_further_permissions_outlasts_a_browser_session()
     {

@@ -1,0 +1,34 @@
+using Approvals.Cli.Output;
+using Approvals.Cli.Service;
+using Approvals.Client.Contracts;
+using Approvals.Common.Text;
+
+namespace Approvals.Cli.Login;
+
+/// <summary>Refuses to start a wait if a hold is known to outlast the personal sign-in, because the wait would fail unattended.</summary>
+internal static class SignInExpiry
+{
+    /// <remarks>Only a preview gets the remaining time. The request itself must stay resumable after another sign-in.</remarks>
+    /// <param name="limit">The value of <c>--wait-for</c>.</param>
+    public static async Task CheckAsync(
+        Session session, ServiceApi api, CreateApproval request, TimeSpan? limit, CancellationToken cancellationToken)
+    {
+        if (!session.IsPersonal)
+            return;
+        var caller = await api.GetAsync("api/me", AnswerJson.Default.CallerIdentity, cancellationToken);
+        if (caller.SignInExpiresAt - session.Time.GetUtcNow() is not { } remaining || limit < remaining)
+            return;
+        var limited = await PreviewAsync(request with { WaitsForMs = Math.Max(1, (long)remaining.TotalMilliseconds) });
+        if (limited.Status != ApprovalStatus.Rejected || (await PreviewAsync(request)).Status == ApprovalStatus.Rejected)
+            return;
+
+        var expiry = Format.Time(caller.SignInExpiresAt);
+        session.Terminal.Tell(HiddenCharacters.MarkLine($"Your sign-in expires at {expiry}. {limited.Reason}"));
+        throw new InvalidOperationException(
+            "No request was created. Sign in again closer to the end of the hold. "
+            + "To wait for an exemption or resume a request, set a --wait-for that elapses before your sign-in expires.");
+
+        Task<RequestPreview> PreviewAsync(CreateApproval draft) =>
+            session.Starters.SendAsync(draft, body => api.PreviewAsync(body, sampleClaims: null, cancellationToken));
+    }
+}
