@@ -190,7 +190,17 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
         return new ApprovalsClientOptions { Token = source };
     }
 
-    private ApprovalsClientOptions PatientOptionsOf(ParseResult parsed) => OptionsOf(parsed) with { MaxAttempts = PatientAttempts };
+    private ApprovalsClientOptions PatientOptionsOf(ParseResult parsed)
+    {
+        var options = OptionsOf(parsed) with { MaxAttempts = PatientAttempts };
+        if (IsPersonal && !HasToken(parsed) && SavedLogin.ReadOrEmpty(LoginPath).Personal is { } first && first.Url == Address!.AbsoluteUri)
+            return options with { Token = _ => ValueTask.FromResult(LatestTokenOf(first)) };
+        return options;
+    }
+
+    /// <summary>A new sign-in revokes the earlier token, so a waiting command continues with the new token for the same server.</summary>
+    private string LatestTokenOf(ServerToken first) =>
+        SavedLogin.ReadOrEmpty(LoginPath).Personal is { } latest && latest.Url == first.Url ? latest.Token : first.Token;
 
     /// <exception cref="UsageException">The address cannot be used.</exception>
     public Uri AddressOf(ParseResult parsed)

@@ -59,6 +59,24 @@ public sealed class LoginTests : IDisposable
         service.Calls.Last().Line.ShouldBe("DELETE /api/device/token");
     }
 
+    [Theory]
+    [InlineData("""{"personal":{"url":"https://one/","token":"pt_new"}}""", 0, "pt_new")]
+    [InlineData("""{"personal":{"url":"https://two/","token":"pt_new"}}""", 1, "pt_ann")]
+    [InlineData("""{"url":"https://one/","token":"ak_agent"}""", 1, "pt_ann")]
+    public async Task Wait_continues_only_with_a_new_sign_in_to_the_same_server(string saved, int exit, string lastToken)
+    {
+        const string Poll = $"GET /api/approvals/{FakeService.Id}/decision";
+        await SignInAsync();
+        service.On($"GET /api/approvals/{FakeService.Id}", FakeService.Approval());
+        service.Refuse(Poll, HttpStatusCode.Unauthorized, "unauthenticated", "").On(Poll, FakeService.Approval("approved"));
+        service.Before = call => call == Poll ? File.WriteAllTextAsync(LoginFile, saved) : Task.CompletedTask;
+
+        var run = await RunAsync($"wait {FakeService.Id}");
+
+        run.Exit.ShouldBe(exit, run.Error);
+        sent[^1].ShouldBe($"https://one {lastToken}");
+    }
+
     [Fact]
     public async Task Agents_are_led_to_a_key_if_there_is_only_a_personal_sign_in()
     {

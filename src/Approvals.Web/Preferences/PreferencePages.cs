@@ -115,6 +115,9 @@ internal static class PreferencePages
 
         var read = await store.FindAsync(context.Person(), context.RequestAborted);
         var stored = PreferenceForm.VersionOf(read);
+        // Any other form, such as the sign-in prompt for this save, can have stored the device's time zone in the meantime.
+        if (read.TimeZone == ReaderTimeZone.OfDevice(context)?.Id && version == PreferenceForm.VersionOf(read with { TimeZone = null }))
+            version = stored;
         // The form is sent twice by a double click, and by a reload after the answer was lost. Then its own preferences are stored.
         return (version == stored || PreferenceForm.VersionOf(preferences) == stored)
             && await service.TryReplaceAsync(context.Person(), read, preferences, context.RequestAborted);

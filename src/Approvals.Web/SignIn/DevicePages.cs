@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using Approvals.Http.Addresses;
 using Approvals.Http.Authentication;
 using Approvals.Http.Authentication.Personal;
@@ -54,7 +55,10 @@ internal static class DevicePages
 
         var scope = PersonalScope.Parse(device.Scope)!;
         var address = context.Person().Address;
+        var isSame = device.Address == address || (IsLoopback(device.Address) && IsLoopback(address));
         var endsAt = await tokens.EndOfAsync(person, scope, context.RequestAborted);
-        return Page.Of<DevicePage>(model with { Device = device, EndsAt = endsAt, IsElsewhere = device.Address != address });
+        return Page.Of<DevicePage>(model with { Device = device, EndsAt = endsAt, IsElsewhere = !isSame });
     }
+
+    private static bool IsLoopback(string? address) => IPAddress.TryParse(address, out var parsed) && IPAddress.IsLoopback(parsed);
 }

@@ -46,6 +46,22 @@ public sealed class DeviceFlowTests
         (await late.ErrorAsync()).ShouldBe("expired_token");
     }
 
+    [Theory]
+    [InlineData("::1", false)]
+    [InlineData("192.0.2.7", true)]
+    public async Task Warning_appears_only_for_a_CLI_on_another_machine(string address, bool warns)
+    {
+        await using var site = await StartAsync("sqlite");
+        using var ann = await site.JoinAsync(Ann);
+        var device = await DeviceClient.StartAsync(site.Host);
+        await site.SqlAsync($"UPDATE device_codes SET address = '{address}'");
+
+        var question = await device.AnswerAsync(ann, "");
+
+        question.Text.ShouldContain(address);
+        question.Text.Contains("different IP address", StringComparison.Ordinal).ShouldBe(warns);
+    }
+
     [Fact]
     public async Task Guesses_are_limited()
     {

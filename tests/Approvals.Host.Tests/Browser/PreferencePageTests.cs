@@ -212,6 +212,18 @@ public sealed class PreferencePageTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
+    public async Task Automatically_saved_time_zone_is_no_conflict()
+    {
+        using var fay = await site.SignedInAsync("fay-zone@company.com");
+        fay.Cookies.Add(site.Url, new Cookie("approvals-zone", "Asia/Tokyo"));
+        var opened = FormFields.Of((await fay.GetAsync("/settings")).Text, "/settings");
+        await fay.PostFormAsync("/notifications/read-all", [.. opened.DistinctBy(field => field.Name)], ("Sec-Fetch-Site", "same-origin"));
+        var absence = opened.With(("awayFrom", "2099-07-01T08:00"), ("awayTo", "2099-07-15T08:00"), ("standIn", "bob@company.com"));
+
+        (await fay.PostFormAsync("/settings", absence, ("Sec-Fetch-Site", "same-origin"))).Status.ShouldBe(303);
+    }
+
+    [Fact]
     public async Task Settings_that_were_changed_in_another_tab_are_replaced_only_after_the_page_has_said_so()
     {
         using var ivy = await site.SignedInAsync("ivy-tabs@company.com");
