@@ -56,6 +56,38 @@ public sealed class StrandedRequestTests
         (await ann.GetAsync("/people/deactivate?name=" + Ann)).Status.ShouldBe(302, "operators cannot deactivate themselves");
     }
 
+    [MatrixTheory]
+    [MemberData(nameof(Databases))]
+    public async Task Deactivation_lists_every_approving_vote_even_after_the_voter_lost_the_group_and_role(string provider)
+    {
+        await using var site = await StartAsync(provider);
+        using var ann = await site.JoinAsync(Ann, ["operator", "requester"]);
+        using var bob = await site.JoinAsync(Bob, ["approver"], ["ops"]);
+        (await ann.TextAsync("/people/deactivate?name=" + Bob)).ShouldMatch("No pending request has.*This check doesn't cover");
+        (await site.CallAsync(Operator, HttpMethod.Post, "/api/freezes", new { reason = "Incident" })).Status.ShouldBe(201);
+        var half = await AskAsync(ann, new { title = "Half", approvers = new[] { "group:ops" }, requireMinApprovers = 2 });
+        var held = await AskAsync(ann, "Held", "user:" + Bob);
+        var retracted = await AskAsync(ann, new { title = "Retracted", requireMinApprovers = 2 });
+        foreach (var request in (string[])[half, held, retracted])
+            (await bob.CallAsync(HttpMethod.Post, $"/api{request}/approve")).Status.ShouldBe(200);
+        (await bob.CallAsync(HttpMethod.Delete, $"/api{retracted}/vote")).Status.ShouldBe(200);
+
+        await ShouldListVotesAsync();
+        (await ann.TextAsync("/people/reset?name=" + Bob)).ShouldNotContain("approving vote");
+
+        var demotion = new { roles = new[] { "requester" }, groups = Array.Empty<string>() };
+        (await site.CallAsync(Operator, HttpMethod.Patch, "/api/people/" + Bob, demotion)).Status.ShouldBe(200);
+        await ShouldListVotesAsync();
+
+        async Task ShouldListVotesAsync() => (await ann.GetAsync("/people/deactivate?name=" + Bob)).VisibleText()
+            .ShouldSatisfyAllConditions(
+                page => page.ShouldContain("Half This person's approving vote will still count."),
+                page => page.ShouldContain("Held This person's approving vote will still count."),
+                page => page.ShouldNotContain("Retracted This person's"),
+                page => page.ShouldNotContain("Replace with"),
+                page => page.ShouldNotContain("No pending request"));
+    }
+
     [Fact]
     [Trait("Tier", "Exhaustive")]
     public async Task Reset_lists_only_the_requests_that_lose_the_vote()
