@@ -9,7 +9,7 @@ internal sealed class SeenLinks
 {
     private static readonly TimeSpan RecentReset = TimeSpan.FromDays(1);
 
-    private readonly Dictionary<string, SeenLink?> unused = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, SeenLink> lastShown = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<(DateTimeOffset UsedAt, SeenLink? Link)>> used = new(StringComparer.Ordinal);
     private bool hasEmail;
 
@@ -23,14 +23,12 @@ internal sealed class SeenLinks
             return;
         if (subject == "settings:Channels")
             hasEmail = row.ReadPayload()?.After?["channels:email:host"] is not null;
-        if (row.Type is "account.invited" or "account.reset" && row.ReadPayload() is { } payload)
-        {
-            var isEmailed = AdminRows.TextOf(payload.After?["link"]) == "emailed";
-            unused[subject] = isEmailed ? null : new SeenLink(LoggedAct.Of(row, payload), row.Type == "account.reset", hasEmail);
-        }
-
-        if (row.Type != "account.activated" || !unused.Remove(subject, out var link))
+        if (row.Type is "account.invited" or "account.reset" && row.ReadPayload() is { } payload && !IsEmailed(row))
+            lastShown[subject] = new SeenLink(LoggedAct.Of(row, payload), row.Type == "account.reset", hasEmail);
+        if (row.Type != "account.activated")
             return;
+        // The activation says which kind of link was used. Forgot password has no other entry.
+        var link = IsEmailed(row) ? null : lastShown.GetValueOrDefault(subject);
         used.TryAdd(subject, []);
         used[subject].Add((row.At, link));
         HasLinksWithoutEmail |= link is { CouldBeEmailed: false };
@@ -50,4 +48,6 @@ internal sealed class SeenLinks
             return link;
         return link.IsReset && requestedAt - link.Issue.At <= RecentReset ? link : null;
     }
+
+    private static bool IsEmailed(AdminRow row) => AdminRows.TextOf(row.ReadPayload()?.After?["link"]) == "emailed";
 }

@@ -64,6 +64,10 @@ public sealed class ProposalFactory(
     private async Task<string?> DescribeAsync(Caller caller, ProtectedCall call, ProposedChange proposed, CancellationToken token)
     {
         List<string?> paragraphs = [proposed.ShowsLink ? ShownLinkWarning : null];
+        if (proposed.Main.Type == "account.reset")
+            paragraphs.Add("Using the reset link replaces the password, removes any passkeys and ends the account's sessions.");
+        if (call is ProtectedCall.Override { Outcome: Outcome.Approved })
+            paragraphs.Add("An override lets the action run even during a freeze or before the start time.");
         if (call.DescribeEffects is { } describe)
             paragraphs.Add(await describe());
         if (await quorum.IsLockedOutAsync(caller, without: null, token))

@@ -30,14 +30,19 @@ public sealed class SamePersonTests : IAsyncLifetime
             .ShouldBe(["same-person | user:olga@example.com | voter | user:olga@example.com created or owns a key of service:bot"]);
     }
 
-    [Fact]
-    public async Task Accounts_lead_to_the_operator_until_they_use_an_emailed_link()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Accounts_lead_to_the_operator_until_they_use_an_emailed_link(bool isForgotten)
     {
         using var one = await site.JoinAsync(Olga, "one", ["approver"]);
         using var two = await site.JoinAsync(Olga, "two", ["approver"]);
         var first = await ApproveAsync(one, two);
-        await site.PostAsync(Olga, "/api/invitations", new { name = "two@example.com", send = true });
         using var owner = site.Site.Host.Visitor();
+        if (isForgotten)
+            await LocalSite.ForgotAsync(owner, "two@example.com");
+        else
+            await site.PostAsync(Olga, "/api/invitations", new { name = "two@example.com", send = true });
         var link = await mailbox.NextLinkAsync();
         (await LocalSite.SubmitAsync(owner, link, ("password", LocalSite.OtherPassword))).Status.ShouldBe(303);
 

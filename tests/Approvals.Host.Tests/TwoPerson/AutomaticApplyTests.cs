@@ -98,7 +98,7 @@ public sealed class AutomaticApplyTests(AdminSite admin) : IClassFixture<AdminSi
         await ApplyAsync(pat, await ProposeAsync(pat, "/groups", ("name", "later")));
 
         (await admin.Site.CallAsync(Olga, HttpMethod.Get, "/api/policies/waiting")).Status.ShouldBe(404);
-        await ShowsAsync(pat, request["/api".Length..], "its proposer hasn't applied it yet");
+        await ShowsAsync(pat, request["/api".Length..], "hasn't been applied. Its proposer can apply it, unless");
     }
 
     private async Task ApplyAsync(BrowserClient browser, params string[] pages)

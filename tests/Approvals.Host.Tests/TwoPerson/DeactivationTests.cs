@@ -141,6 +141,20 @@ public sealed class DeactivationTests
             .RefreshAsync(ServerChecks.All.Single(check => check.Code == "admin-approvers"), default);
     }
 
+    [Fact]
+    public async Task Proposal_whose_approver_was_invited_again_advises_a_new_proposal()
+    {
+        await using var team = await LocalTeam.StartAsync("sqlite", Admins);
+        var olga = await team.JoinAsync("olga", Roles.Operator);
+        await team.JoinAsync("sam", Roles.Approver);
+        await DeactivateAsync(olga, "sam");
+        var proposal = await AdminSite.ProposeAsync(olga, "/groups", ("name", "team"));
+
+        await team.JoinAsync("sam", Roles.Approver);
+
+        (await olga.GetAsync(proposal)).VisibleText().ShouldContain("cancel this request, and propose the change again");
+    }
+
     private static async Task DeactivateAsync(BrowserClient browser, string name) =>
         (await LocalSite.SubmitAsync(browser, "/people/deactivate", ("name", $"{name}@example.com"))).Status.ShouldBeLessThan(400);
 

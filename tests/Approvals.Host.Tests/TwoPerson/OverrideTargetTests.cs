@@ -20,6 +20,8 @@ public sealed class OverrideTargetTests(AdminSite admin) : IClassFixture<AdminSi
 
         var page = (await admin.Site.CallAsync(Sam, HttpMethod.Get, proposal["/api".Length..])).VisibleText();
         page.ShouldMatch("Approve by override: Run.*Reason: Incident 77.*DROP DATABASE shop");
+        page.ShouldContain("even during a freeze");
+        page.ShouldContain("Reject the change “Approve by override: Run”");
         page.ShouldNotContain("echo hello");
         (await admin.ReadAsync(proposal)).ToString().ShouldNotContain("DROP DATABASE", customMessage: "the proposal stores no copy");
         (await StatusForSamAsync(dangerous), await StatusForSamAsync(harmless)).ShouldBe((200, 404));

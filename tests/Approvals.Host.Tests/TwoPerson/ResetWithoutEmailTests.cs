@@ -27,6 +27,7 @@ public sealed class ResetWithoutEmailTests
         var requests = RequestLinks.In(report).FindAll(link => link != run["/api".Length..]);
         requests.Count.ShouldBe(2);
         var (reset, replacement) = (requests[0], requests[1]);
+        (await site.CallAsync(Sam, HttpMethod.Get, reset)).VisibleText().ShouldContain("removes any passkeys");
 
         // The reset shows a link once, so it waits for its proposer. The server applies the replacement by itself.
         (await site.CallAsync(Sam, HttpMethod.Post, $"/api{reset}/approve")).Status.ShouldBe(200);
