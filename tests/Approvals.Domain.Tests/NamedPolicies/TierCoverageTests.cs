@@ -100,6 +100,34 @@ public sealed class TierCoverageTests
     public void Gap_depends_on_the_type_of_the_value(string subject, string op, string value, string otherOp, string other, bool warns) =>
         Warns(Tiers("", [.. Compare(subject, [op], value), .. Compare(subject, [otherOp], other)])).ShouldBe(warns);
 
+    [Theory]
+    [InlineData("gt 1000,lt 10000|gt 10000", "10000")]
+    [InlineData("gt 10000|gt 1000,lt 10000", "10000")]
+    [InlineData("gt 100|gt 1000,lt 10000|gt 10000", "10000")]
+    [InlineData("ge 1000,le 4999|ge 5000", "4999.5")]
+    [InlineData("lt 1000|gt 1000", "1000")]
+    [InlineData("gt 1000,le 10000|gt 10000", null)]
+    [InlineData("gt 1000|gt 10000", null)]
+    [InlineData("le 10|gt 10,le 20|gt 20", null)]
+    [InlineData("le 10|ge 10|ge 20", null)]
+    [InlineData("lt 10|lt 20|ge 20", null)]
+    [InlineData("lt 0|gt 0", null)]
+    public void Amount_between_two_stages_is_named_unless_it_is_rejected(string tiers, string? gap)
+    {
+        var stages = tiers.Split('|')
+            .Select(tier => tier.Split(',').SelectMany(limit => Compare("'path':'/order/sum'", [limit[..2]], limit[3..])))
+            .Select(limits => $"{{'mandatory':true,'when':{{'all':[{string.Join(',', limits)}]}},'rules':[{{'from':['group:finance']}}]}}");
+        var policy = PolicyJson.Parse($$"""
+            {'autoReject':[{'when':{'path':'/order/sum','op':'eq','value':0},'reason':'Empty'}],
+             'stages':[{'rules':[{}]},{{string.Join(',', stages)}}]}
+            """);
+
+        var warnings = PolicyChecker.Check(policy);
+
+        warnings.Select(warning => warning.Code).ShouldBe(gap is null ? [] : ["stage-can-be-skipped"]);
+        warnings.ShouldAllBe(warning => warning.Problem.Contains($"order / sum is {gap},", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void Refused_and_rejected_values_are_not_a_gap()
     {

@@ -9,6 +9,7 @@ public static class PolicyChecker
     public static IReadOnlyList<PolicyWarning> Check(NamedPolicy policy) =>
     [
         .. StageChecks.Of(policy)
+            .Concat(StageGapCheck.Of(policy))
             .Concat(ComparisonChecks.Of(policy))
             .Concat(EmptyListCheck.Of(policy))
             .Concat(PartialMatchCheck.Of(policy))
