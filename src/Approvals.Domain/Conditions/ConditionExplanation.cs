@@ -129,6 +129,8 @@ public static partial class ConditionExplanation
             return $"{subject} is not a plain list of commands (it may have a variable, substitution or redirection)";
         if (held is not { } isTrue)
             return $"{subject} cannot be compared with {operand}";
+        if (!isTrue && condition.Op == "contains" && value.ValueKind == JsonValueKind.Array)
+            return $"{subject} has no entry that equals {operand}";
         var verbs = ConditionText.TimeVerbsOf(condition) ?? Verbs[condition.Op!];
         var verb = isTrue ? verbs.True : verbs.False;
         return $"{(verb == "is" ? name : subject)} {verb} {operand}";

@@ -1,4 +1,6 @@
 using System.Text.Json;
+using Approvals.Domain.Conditions;
+using Approvals.Domain.Json;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.NamedPolicies.Checks;
 
@@ -37,6 +39,29 @@ public sealed class MeaningCheckTests
         warnings.Select(warning => warning.Path).ShouldBe(isUnsafe ? ["autoApprove", "autoReject[0].when", "stages[0].when"] : []);
         warnings.ShouldAllBe(warning => warning.Remedy.Contains("runsOnly", StringComparison.Ordinal) == (path == "/command"));
         Check(Everywhere("null", leaf)).ShouldNotContain(warning => warning.Code == "unsafe-prefix");
+    }
+
+    [Theory]
+    [InlineData("/command", "production")]
+    [InlineData("/changedFiles", "migrations/")]
+    public void Search_for_part_of_a_list_entry_is_found_wherever_a_miss_leads_to_approval(string path, string value)
+    {
+        var leaf = Leaf(path, "contains", value);
+
+        var warnings = Check(Everywhere($$"""{"not":{{leaf}}}""", leaf)).Where(warning => warning.Code == "suspicious-value");
+
+        warnings.Select(warning => warning.Path).ShouldBe(["autoApprove", "autoReject[0].when", "stages[0].when"]);
+        Check(Everywhere("null", $$"""{"some":"{{path}}","where":{{Leaf("", "contains", value)}}}""")).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public void Explanation_says_that_a_list_is_searched_for_a_whole_entry()
+    {
+        var condition = new Condition { Path = "/labels", Op = "contains", Value = new RawJson("\"prod\"") };
+        var context = new RawJson("""{"labels":["preprod"]}""");
+
+        ConditionExplanation.Of(condition, ConditionEvaluator.Evaluate(condition, context), context.Parse(), claims: null)
+            .ShouldBe("labels ([\"preprod\"]) has no entry that equals \"prod\"");
     }
 
     [Fact]
@@ -90,7 +115,11 @@ public sealed class MeaningCheckTests
     [InlineData("/command", "matches", @"(^|\s)rm(\s|$)", null)]
     [InlineData("/command", "matches", "(?m)^rm[[:space:]]", null)]
     [InlineData("/command", "matches", @"curl.*\|\s*sh", null)]
-    [InlineData("/command", "contains", "rm -rf *", null)]
+    [InlineData("/toolCall/arguments/command", "contains", "rm -rf *", null)]
+    [InlineData("/command", "contains", "DROP TABLE", "whole entry")]
+    [InlineData("/changedFiles", "contains", ".sql", "whole entry")]
+    [InlineData("/changedFiles", "contains", "package.json", null)]
+    [InlineData("/labels", "contains", "prod", null)]
     [InlineData("/command", "matches", "/etc/", null)]
     [InlineData("/sql", "contains", "SELECT *", null)]
     [InlineData("/action", "eq", "*", null)]

@@ -27,7 +27,7 @@ internal static partial class SuspiciousValueCheck
             if (!leaf.Condition.IsOrdering() && PolicyLeaf.OperandsOf(leaf.Condition).Exists(IsRelativeTime))
                 yield return Warning(leaf, "the relative time", new Doubt("is compared as a plain object", "Use lt, le, gt or ge."));
             var values = leaf.Texts.Where(text => text.Length <= MaxLength)
-                .Select(text => (Text: text, Doubt: InValue(leaf, text)))
+                .Select(text => (Text: text, Doubt: InValue(leaf, text) ?? AsListEntry(leaf, text, form)))
                 .Where(value => value.Doubt is not null);
             foreach (var (text, doubt) in values.Take(MaxPerComparison))
                 yield return Warning(leaf, $"the value “{ConditionText.Shortened(HiddenCharacters.Mark(text))}”", doubt!);
@@ -78,6 +78,20 @@ internal static partial class SuspiciousValueCheck
         return new Doubt($"looks like a glob, but {leaf.Condition.Op} compares the * as a character", remedy);
     }
 
+    /// <summary>Finds a search in a list of arguments or files that leads toward approval if it overlooks an entry.</summary>
+    private static Doubt? AsListEntry(PolicyLeaf leaf, string text, HashSet<string> form)
+    {
+        if (leaf is not { RelaxesIfTrue: false, Condition: { Op: "contains", Path: ['/', .. var name] } } || form.Contains(name))
+            return null;
+        // approvals run sends its command as a list of arguments.
+        var isList = name == "command" || (ValueKinds.IsPlural(name) && leaf.Kind != ValueKind.Other);
+        if (!isList || (leaf.Kind == ValueKind.Path && FileName().IsMatch(text)))
+            return null;
+        return new Doubt(
+            $"must equal a whole entry if {leaf.Pointer} is a list, so the condition overlooks an entry that has more text",
+            "For a list, use some, and test each entry with contains or eq. For a string, use matches.");
+    }
+
     /// <summary>A directory such as <c>/etc/</c> is also between slashes.</summary>
     private static bool HasDelimiters(PolicyLeaf leaf, string text) => Delimited().IsMatch(text)
         || (leaf is { Condition.Op: "matches", Kind: ValueKind.Other or ValueKind.Sql } && text is ['/', _, .., '/']
@@ -104,6 +118,9 @@ internal static partial class SuspiciousValueCheck
 
     [GeneratedRegex(@"\A[a-z][a-z0-9_-]*(, ?[a-z][a-z0-9_-]*)+\z", Explicit, Timeout.Infinite)]
     private static partial Regex CommaList();
+
+    [GeneratedRegex(@"\w\.\w+\z", Explicit, Timeout.Infinite)]
+    private static partial Regex FileName();
 
     [GeneratedRegex("(?i)ur[il]|ref|link|endpoint|route", Explicit, Timeout.Infinite)]
     private static partial Regex Location();
