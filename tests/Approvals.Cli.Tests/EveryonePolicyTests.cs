@@ -25,6 +25,21 @@ public sealed class EveryonePolicyTests(RealService service) : IClassFixture<Rea
         (await Run.Async(service, withoutRole, [.. request, "--policy", "expenses"])).Error.ShouldContain("requester role");
     }
 
+    [Fact]
+    public async Task Bound_person_cannot_run_a_command_as_a_small_expense()
+    {
+        var person = Tokens.Create("sam", ["requester"], ["sre"]);
+        string[] expense = ["--policy", "petty-cash", "--context", """{"amount":1}"""];
+        await ApplyAsync("""{"name":"deploy","requesters":["group:sre"]}""");
+        await ApplyAsync("""{"name":"petty-cash","everyone":true,"autoApprove":{"path":"/amount","op":"le","value":50}}""");
+
+        var run = await Run.Async(service, person, ["run", "--url", service.Url, "--token", person, .. expense, "--", "echo", "deployed"]);
+
+        run.Exit.ShouldNotBe(0);
+        run.Error.ShouldContain("You cannot run this under policy petty-cash");
+        (await Run.Async(service, person, ["request", "--title", "Taxi", "--wait", .. expense])).Exit.ShouldBe(0);
+    }
+
     private async Task ApplyAsync(string policy)
     {
         var run = await Run.Async(service, Tokens.Create("olivia", ["operator"], []), ["policy", "apply", "-"], policy);

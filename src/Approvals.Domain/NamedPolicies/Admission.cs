@@ -61,7 +61,7 @@ public sealed record Admission
     {
         var policy = PolicyFor(draft, caller, policies);
         if (policy is not null)
-            return Under(policy, draft, caller, defaults, starters);
+            return WithinBinding(Under(policy, draft, caller, defaults, starters), policy, caller, policies);
         // What cannot be read is reported first, so that nobody asks for rights because of a misspelling.
         var (request, errors) = CreateRequestValidator.Validate(draft, caller.Name, defaults, starters: starters);
         if (request is null)
@@ -71,6 +71,15 @@ public sealed record Admission
         if (draft.Policy is null && !policies.IsBound(caller) && !isPolicyRequired)
             return draft.Allowance is null ? Accept(request, caller) : new Admission { Errors = OnlyPoliciesOffer };
         return RefuseWithoutPolicy(draft.Policy, caller, policies);
+    }
+
+    private static Admission WithinBinding(Admission admission, NamedPolicy policy, Caller caller, PolicySet policies)
+    {
+        var isBoundElsewhere = policy.IsForEveryone && !policy.Binds(caller) && policies.IsBound(caller);
+        if (!isBoundElsewhere || admission.Request is not { } request || OpenPolicyLimit.Allows(policy, request))
+            return admission;
+        var errors = new Dictionary<string, string[]>(StringComparer.Ordinal) { ["policy"] = ["Use a policy that lists you."] };
+        return Refuse(caller, $"You cannot run this under policy {policy.Name}. {OpenPolicyLimit.Explanation}", errors);
     }
 
     private static Admission RefuseWithoutPolicy(string? name, Caller caller, PolicySet policies)

@@ -34,6 +34,30 @@ public sealed class EveryoneTests
         new PolicySet([Production with { IsDeleted = true }, Expenses]).Ask(Plain, Engineer).Refusal.ShouldNotBeNull();
     }
 
+    [Theory]
+    [InlineData("'autoApprove':{'path':'/amount','op':'le','value':50}", true)]
+    [InlineData("'timeoutAction':'approve'", true)]
+    [InlineData("'allowSelfApproval':true", true)]
+    [InlineData("'allowance':{'sameAs':['/amount'],'uses':5,'forMs':60000}", true)]
+    [InlineData("'form':[{'name':'amount','type':'number'}]", true)]
+    [InlineData("'approvers':['group:finance']", false)]
+    public void Bound_person_runs_nothing_under_an_open_policy_with_a_form_or_without_review(string terms, bool isRefused)
+    {
+        var open = PolicyJson.Parse($"{{'everyone':true,'requesters':['user:lee'],{terms}}}").Document.Named("expenses");
+        var policies = new PolicySet([Production, open]);
+
+        foreach (var context in new[] { """{"amount":1,"command":["deploy"]}""", """{"amount":1,"toolCall":{"name":"Bash"}}""" })
+        {
+            var run = Expense with { Context = new(context) };
+            (policies.Ask(run, Engineer).Refusal is not null).ShouldBe(isRefused);
+            (policies.Ask(run, Unbound with { ShownGroups = ShownGroups.LeftOut }).Request is null).ShouldBe(isRefused);
+            policies.Ask(run, Unbound).Request.ShouldNotBeNull();
+            policies.Ask(run, Engineer with { Self = Principal.User("lee") }).Request.ShouldNotBeNull();
+        }
+
+        policies.Ask(Expense with { Context = new("""{"amount":1,"items":["taxi"]}""") }, Engineer).Request.ShouldNotBeNull();
+    }
+
     [Fact]
     public void Service_must_be_listed()
     {
