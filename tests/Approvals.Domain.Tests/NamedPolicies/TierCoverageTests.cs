@@ -154,6 +154,11 @@ public sealed class TierCoverageTests
     [InlineData("{'all':[{'fact':'/time/hour','op':'ge','value':17},{'fact':'/time/hour','op':'lt','value':9}]}", "suspicious-value")]
     [InlineData("{'any':[{'fact':'/time/hour','op':'ge','value':17},{'fact':'/time/hour','op':'lt','value':9}]}", "")]
     [InlineData("{'all':[{'fact':'/time/hour','op':'ge','value':9},{'fact':'/time/hour','op':'lt','value':10}]}", "")]
+    [InlineData("{'any':[{'path':'/amount','op':'gt','value':0},{'path':'/amount','op':'lt','value':100}]}", "suspicious-value")]
+    [InlineData("{'all':[{'path':'/amount','op':'gt','value':0},{'path':'/amount','op':'lt','value':100}]}", "")]
+    [InlineData("{'all':[{'path':'/amount','op':'gt','value':500},{'path':'/amount','op':'lt','value':100}]}", "suspicious-value")]
+    [InlineData("{'any':[{'path':'/risk','op':'ne','value':'low'},{'path':'/risk','op':'ne','value':'high'}]}", "suspicious-value")]
+    [InlineData("{'all':[{'path':'/risk','op':'eq','value':'low'},{'path':'/risk','op':'eq','value':'high'}]}", "suspicious-value")]
     public void Facts_dates_and_money_get_only_true_warnings(string condition, string codes)
     {
         var policy = PolicyJson.Parse($"{{{Form}'timeZone':'UTC','autoApprove':{condition}}}");

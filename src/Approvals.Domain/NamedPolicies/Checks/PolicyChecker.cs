@@ -14,7 +14,7 @@ public static class PolicyChecker
             .Concat(EmptyListCheck.Of(policy))
             .Concat(PartialMatchCheck.Of(policy))
             .Concat(SuspiciousValueCheck.Of(policy))
-            .Concat(FactChecks.EmptyTimeRanges(policy))
+            .Concat(RangeCheck.Of(policy))
             .Concat(NobodyCheck.Of(policy))
             .Concat(UnenforcedForm(policy))
             .Concat(InputsWithoutDefault(policy))
