@@ -84,6 +84,8 @@ class Approvals:
             approval = self._call("GET", "/api/approvals/%s/gate?pending=200&rejected=200&cancelled=200" % id, attempts=5)
         except (OSError, http.client.HTTPException) as error:
             raise Refused(503, {"code": "unavailable", "detail": "Cannot reach the server: %s" % error}) from error
+        if approval.get("startHold"):
+            raise Refused(409, {"code": "frozen", "detail": "On hold for a freeze: %s" % approval["startHold"]["reason"]})
         status = approval.get("effectiveStatus", approval["status"])
         if status == "approved":
             return approval

@@ -53,7 +53,7 @@ def read_again(event: Approval) -> Approval:
         return gate.check(event.id)
     except NotApproved as refusal:
         # If the server did not return the approval, or a freeze holds it, the webhook fails and is delivered again.
-        if refusal.approval is None or refusal.approval.effective_status == "pending":
+        if refusal.approval is None or refusal.approval.effective_status in ("pending", "approved"):
             raise
         return refusal.approval
 

@@ -15,6 +15,7 @@ export interface Approval {
   status: "pending" | "approved" | "rejected" | "cancelled";
   /** What held when the server responded. Servers before 0.3.0 omit it. */
   effectiveStatus?: Approval["status"] | "expired" | "revoked";
+  startHold?: { reason: string };
   title: string;
   context: Record<string, unknown> | null;
   contextHash: string;
@@ -133,6 +134,7 @@ export class Approvals {
     const approval = await this.call("GET", path, undefined, undefined, undefined, 4).catch((error: unknown) => {
       throw error instanceof Refused ? error : new Refused(503, { code: "unavailable", detail: `Cannot reach the server: ${error}` });
     });
+    if (approval?.startHold) throw new Refused(409, { code: "frozen", detail: `On hold for a freeze: ${approval.startHold.reason}` });
     const status = approval?.effectiveStatus ?? approval?.status;
     if (approval && status === "approved") return approval;
     const reason = approval?.decision?.reason ?? approval?.decision?.cause ?? "no decision";

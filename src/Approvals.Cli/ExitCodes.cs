@@ -39,7 +39,7 @@ internal static class ExitCodes
     public static int Of(Approval approval) => approval.EffectiveStatus switch
     {
         EffectiveStatus.Expired or EffectiveStatus.Revoked => Expired,
-        EffectiveStatus.Pending when approval.IsFrozen => Pending,
+        _ when approval.IsFrozen => Pending,
         _ => Of(approval.Status, approval.Decision?.Cause),
     };
 

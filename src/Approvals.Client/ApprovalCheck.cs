@@ -36,9 +36,8 @@ internal static class ApprovalCheck
     /// <param name="current">An approval that was just read. Without an effective status, the action must not run.</param>
     public static ApprovalsException? RefusalOf(Approval current) => current.EffectiveStatus switch
     {
+        _ when current.IsFrozen => Refusal(current, HttpStatusCode.Conflict, ErrorCodes.Frozen, DescribeFreeze(current)),
         EffectiveStatus.Approved => null,
-        EffectiveStatus.Pending when current.IsFrozen =>
-            Refusal(current, HttpStatusCode.Conflict, ErrorCodes.Frozen, current.Hold?.Describe() ?? "On hold for a freeze."),
         EffectiveStatus.Pending => Refusal(current, HttpStatusCode.Conflict, ErrorCodes.NotDecided, "The request is still pending."),
         EffectiveStatus.Expired => Refusal(current, HttpStatusCode.Gone, ErrorCodes.Expired, DescribeExpiration(current)),
         EffectiveStatus.Revoked => Refusal(current, HttpStatusCode.Gone, ErrorCodes.Revoked, DescribeRevocation(current)),
@@ -60,6 +59,8 @@ internal static class ApprovalCheck
         var reason = decided.Decision?.SupersededBy is { } newer ? $"superseded by approval {newer}." : decided.Decision?.Reason;
         return $"The request was {decided.Status.ToString().ToLowerInvariant()} ({decided.Decision?.Cause}){Ending(reason)}";
     }
+
+    private static string DescribeFreeze(Approval frozen) => (frozen.StartHold ?? frozen.Hold)?.Describe() ?? "On hold for a freeze.";
 
     private static string DescribeExpiration(Approval expired) =>
         string.Create(CultureInfo.InvariantCulture, $"The approval expired at {expired.ValidUntil?.UtcDateTime:u}.");

@@ -321,12 +321,16 @@ public sealed class ApprovalsClient
     public Task<Approval> WaitForDecisionAsync(Guid id, CancellationToken cancellationToken = default) =>
         waits.RunAsync(id, onHold: null, cancellationToken);
 
-    /// <summary>Like <see cref="WaitForDecisionAsync"/>, but also reports why the request is on hold.</summary>
+    /// <summary>Like <see cref="WaitForDecisionAsync"/>, but also waits while a freeze covers a used approval.</summary>
+    internal Task<Approval> WaitForStartAsync(Guid id, CancellationToken cancellationToken) =>
+        waits.RunUntilStartAsync(id, onHold: null, cancellationToken);
+
+    /// <summary>Like <see cref="WaitForStartAsync"/>, but also reports why the request is on hold.</summary>
     internal Task<Approval> WaitAndReportAsync(Approval waiting, Action<string> report, CancellationToken cancellationToken)
     {
         Hold? last = null;
-        ReportChange(waiting.Hold);
-        return waits.RunAsync(waiting.Id, ReportChange, cancellationToken);
+        ReportChange(waiting.Hold ?? waiting.StartHold);
+        return waits.RunUntilStartAsync(waiting.Id, ReportChange, cancellationToken);
 
         void ReportChange(Hold? hold)
         {

@@ -15,7 +15,7 @@ internal static class SingleUse
                 await IgnoreLapseAsync(client.WaitForDecisionAsync(asked.Id, cancellationToken)).ConfigureAwait(false);
 
             if (await TryCollectAsync(client, asked.Id, cancellationToken).ConfigureAwait(false))
-                return await client.EnsureApprovedAsync(asked.Id, cancellationToken).ConfigureAwait(false);
+                return await CheckAfterFreezeAsync(client, asked.Id, cancellationToken).ConfigureAwait(false);
         }
     }
 
@@ -51,6 +51,21 @@ internal static class SingleUse
         {
             await IgnoreLapseAsync(client.WaitForDecisionAsync(id, cancellationToken)).ConfigureAwait(false);
             return false;
+        }
+    }
+
+    private static async Task<Approval> CheckAfterFreezeAsync(ApprovalsClient client, Guid id, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            try
+            {
+                return await client.EnsureApprovedAsync(id, cancellationToken).ConfigureAwait(false);
+            }
+            catch (ApprovalsException frozen) when (frozen.Code == ErrorCodes.Frozen)
+            {
+                await IgnoreLapseAsync(client.WaitForStartAsync(id, cancellationToken)).ConfigureAwait(false);
+            }
         }
     }
 

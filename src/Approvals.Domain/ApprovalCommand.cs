@@ -123,13 +123,9 @@ public abstract record ApprovalCommand
         public OperatorCall? Call { get; init; }
     }
 
-    /// <summary>Exempts a request or an unused approval from the current freezes. Only operators may do this.</summary>
+    /// <summary>Exempts a request or a valid approval from the current freezes. Only operators may do this.</summary>
     public sealed record Exempt(Caller Caller, string Reason) : ApprovalCommand
     {
-        /// <summary>True if the database shows that the approval was collected, so that no freeze covers it.</summary>
-        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-        public bool IsCollected { get; init; }
-
         /// <inheritdoc cref="OperatorCall" path="/summary"/>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public OperatorCall? Call { get; init; }
@@ -139,9 +135,14 @@ public abstract record ApprovalCommand
     /// <param name="Allowance">The ID of the approval that granted the allowance.</param>
     public sealed record ReturnToApprovers(Guid Allowance) : ApprovalCommand;
 
-    /// <summary>Ends a pending approval because a newer one takes its place.</summary>
+    /// <summary>Cancels a pending request, or revokes a frozen approval, because a newer one takes its place.</summary>
     /// <param name="By">The newer approval.</param>
-    public sealed record Supersede(Guid By) : ApprovalCommand;
+    public sealed record Supersede(Guid By) : ApprovalCommand
+    {
+        /// <summary>True if the database shows that the requester collects the approval before acting, and has not done so.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool AwaitsCollection { get; init; }
+    }
 
     /// <summary>Withdraws an approval, so that it opens no gate and cannot be redeemed.</summary>
     public sealed record Revoke(Caller Caller, string Reason) : ApprovalCommand;

@@ -43,6 +43,10 @@ public sealed record ApprovalView
     /// <summary>The freeze or start time that delays the request or its unused approval; null if there is none.</summary>
     public required Hold? Hold { get; init; }
 
+    /// <summary>The freeze that keeps anything from starting under this approval, even after its use. Omitted if there is none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Hold? StartHold { get; init; }
+
     /// <summary>The requested start time. Omitted if there is none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? NotBefore { get; init; }
@@ -246,6 +250,7 @@ public sealed record ApprovalView
             Status = StatusOf(approval),
             EffectiveStatus = approval.EffectiveStatusAt(now),
             Hold = approval.HoldAt(now),
+            StartHold = approval.Freezes?.StartHoldOf(approval, now),
             NotBefore = request.NotBefore,
             Exemptions = approval.Exemptions.Count > 0 ? approval.Exemptions : null,
             Title = request.Title,

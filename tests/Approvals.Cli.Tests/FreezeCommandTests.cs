@@ -75,6 +75,18 @@ public sealed class FreezeCommandTests
     public async Task Wait_that_ends_during_the_freeze_exits_as_pending() =>
         (await Run.Async(FrozenService(), "wait", FakeService.Id, "--wait-for", "100ms")).Exit.ShouldBe(13);
 
+    [Fact]
+    public async Task Wait_for_a_used_approval_does_not_succeed_during_a_freeze()
+    {
+        var used = Frozen.Replace("\"pending\",\"hold\"", "\"approved\",\"startHold\"", StringComparison.Ordinal);
+        var service = new FakeService().On($"GET {Request}", used).On($"GET {Request}/decision", used);
+
+        var run = await Run.Async(service, "wait", FakeService.Id, "--wait-for", "100ms");
+
+        run.Exit.ShouldBe(13, run.Error);
+        run.Error.ShouldContain("The freeze has not ended.");
+    }
+
     private static FakeService FrozenService() =>
         new FakeService().On($"GET {Request}", Frozen).Refuse($"GET {Request}/decision", HttpStatusCode.Conflict, "frozen", "Incident");
 }

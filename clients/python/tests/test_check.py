@@ -96,6 +96,18 @@ class Check(Service):
             with self.assertRaisesRegex(NotApproved, "is suspended"):
                 ApprovalsClient(service.url).check("4711")
 
+    def test_used_approval_starts_nothing_during_a_freeze(self) -> None:
+        pauses = without_pauses(self, "_gate")
+        hold = {"kind": "freeze", "reason": "Incident", "until": None}
+        frozen = Reply(200, approval(startHold=hold))
+        answers = in_turn(frozen, frozen, frozen, Reply(200, approval()))
+        with FakeService(answers) as service:
+            own = Gate(ApprovalsClient(service.url))
+            with self.assertRaisesRegex(NotApproved, "freeze: Incident"):
+                own.check("4711")
+            self.assertIsNone(own.ask("Deploy", step="retry").start_hold)
+        self.assertEqual(len(pauses), 1)
+
     def test_older_server_is_asked_at_the_gate(self) -> None:
         older = approval()
         del older["effectiveStatus"]

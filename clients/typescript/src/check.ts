@@ -6,6 +6,7 @@ import type { Exchange } from "./exchange.js";
 export async function check(exchange: Exchange, path: string, signal: AbortSignal | undefined): Promise<Approval> {
   const approval = await read(exchange, path, signal);
   approval.effectiveStatus ??= await statusAtGate(exchange, path, approval, signal);
+  if (approval.startHold) throw unusable(approval, `is on hold ${describeHold(approval.startHold)}`, 409, "frozen");
   switch (approval.effectiveStatus) {
     case "approved":
       return approval;
@@ -17,7 +18,6 @@ export async function check(exchange: Exchange, path: string, signal: AbortSigna
     case "expired":
       throw unusable(approval, "has expired", 410, "expired");
     case "pending":
-      if (approval.decision && approval.hold) throw unusable(approval, `is on hold ${describeHold(approval.hold)}`, 409, "frozen");
       throw unusable(approval, "is pending", 409, "not-decided");
     default:
       throw unusable(approval, `is ${String(approval.effectiveStatus)}`, 409, "not-approved");

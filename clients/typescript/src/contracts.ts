@@ -227,6 +227,8 @@ export interface Approval {
   fixedInputs?: Record<string, unknown>;
   /** Servers before 0.5.0 omit it. */
   hold?: Hold | null;
+  /** Present only while a freeze keeps anything from starting under this approval, even after its use. */
+  startHold?: Hold;
   notBefore?: string | null;
   /** Present only if the approval was revoked. `status` stays `approved`. */
   revoked?: { by: Principal; reason: string | null; at: string };

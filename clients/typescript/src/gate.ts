@@ -155,7 +155,7 @@ export class Gate {
       // The check keeps a rejection from being collected, which would let a restart ask again.
       const approval = await afterFreeze(() => this.check(asked.id, signal), signal);
       try {
-        return asking.collects ? await afterFreeze(() => useAndOffer(this.client, asked.id, signal), signal) : approval;
+        return asking.collects ? await useAndOffer(this.client, asked.id, signal) : approval;
       } catch (failure) {
         // Another process with the same key has collected the approval first.
         if (!(failure instanceof ApprovalsError) || failure.code !== "already-collected" || !asking.isReusable) throw failure;

@@ -30,10 +30,10 @@ export async function use(client: ApprovalsClient, id: string, signal: AbortSign
   return client.check(id, signal);
 }
 
-/** Like `use`, but this process can still call `collect` once. */
+/** Like `use`, but waits during a freeze, and this process can still call `collect` once. */
 export async function useAndOffer(client: ApprovalsClient, id: string, signal: AbortSignal | undefined): Promise<Approval> {
   const collector = newKey();
-  const approval = await use(client, id, signal, collector);
+  const approval = await afterFreeze(() => use(client, id, signal, collector), signal);
   offer(id, collector);
   return approval;
 }

@@ -64,6 +64,15 @@ test("No response, an empty response and an unknown status are refusals", async 
   }
 });
 
+test("A used approval starts nothing during a freeze", async (t) => {
+  t.mock.method(Backoff.prototype, "next", () => 0);
+  const json = { id: "4711", title: "Deploy", status: "approved", effectiveStatus: "approved" };
+  const frozen = Array(3).fill({ json: { ...json, startHold: { kind: "freeze", reason: "Incident" } } });
+  const own = new Gate({ url: await serve(t, () => frozen.shift() ?? { json }) });
+  assert.equal((await refusal(own.check("4711"))).code, "frozen");
+  assert.equal((await own.ask("Deploy", { step: "retry" })).startHold, undefined);
+});
+
 test("An older server is asked at the gate", async (t) => {
   const older = { json: { id: "4711", title: "Deploy", status: "approved" } };
   const atGate = [older, { status: 410, json: { code: "expired" } }];

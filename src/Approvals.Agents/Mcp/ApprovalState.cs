@@ -82,6 +82,7 @@ public sealed record ApprovalState
                 "revoked" => $"The approval was revoked by {approval.Revoked?.By}: do not proceed, and tell the user. "
                     + $"Reason: {approval.Revoked?.Reason ?? "none given."}",
                 "expired" => "Approved, but the approval has expired: call request_approval again.",
+                "approved" when approval.StartHold is { } freeze => $"Do not start anything more, and tell the user. {freeze.Describe()}",
                 "approved" when isUnchecked => "Approved for one exact tool call: pass that call as toolCall to get_approval before you make it.",
                 "approved" => "Approved: perform exactly the approved action, once.",
                 "cancelled" when state.Decision?.SupersededBy is { } newer => $"Superseded by the newer request {newer}: do not proceed.",

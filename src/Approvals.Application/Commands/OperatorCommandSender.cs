@@ -41,13 +41,8 @@ public sealed class OperatorCommandSender(
         if (await reader.FindAsync(id, caller, cancellationToken) is not { } approval)
             return new CommandResult(null, Refusal.NotFound, Changed: false);
 
-        var trialTime = approval.UpdatedAt;
-        if (command is ApprovalCommand.Exempt exempt)
-        {
-            command = exempt with { IsCollected = approval is Approval.Decided { CollectedAt: not null } };
-            // A planned freeze can have begun since the last event.
-            trialTime = clock.RequireNow();
-        }
+        // A planned freeze can have begun since the last event.
+        var trialTime = command is ApprovalCommand.Exempt ? clock.RequireNow() : approval.UpdatedAt;
 
         // A command without effect is not sent either, because it could have one by the time it arrives.
         var trial = Decider.Decide(id, minimum.RestrictOverrides(approval), With(command, caller, call: null), trialTime);

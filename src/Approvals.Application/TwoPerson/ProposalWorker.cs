@@ -91,7 +91,9 @@ public sealed class ProposalWorker(
     {
         if (ProtectedCallJson.Read(proposal) is not ProtectedCall.Exempt exempt)
             return false;
-        if (await reader.FindAsync(exempt.Target, cancellationToken) is not { } target || clock.HoldOf(target) is null)
+        if (await reader.FindAsync(exempt.Target, cancellationToken) is not { } target)
+            return false;
+        if (clock.ViewOf(target) is { Hold: null, StartHold: null })
             return false;
         if (proposal is Approval.Pending)
             return true;

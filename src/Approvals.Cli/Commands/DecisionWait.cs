@@ -84,7 +84,7 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
             return await client.EnsureApprovedAsync(id, cancellationToken);
         }
         catch (ApprovalsException refusal)
-            when (refusal.Problem?.Approval is { EffectiveStatus: not (null or EffectiveStatus.Approved) } read)
+            when (refusal.Problem?.Approval is { EffectiveStatus: not null } read && ApprovalCheck.RefusalOf(read) is not null)
         {
             return read;
         }
@@ -98,9 +98,9 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
             stop.CancelAfter(limit.Value);
         while (true)
         {
-            if (approval.IsWaiting)
+            if (approval.IsWaiting || approval.IsFrozen)
                 approval = await WaitAsync(approval, stop.Token, cancellationToken);
-            if (approval.IsWaiting || approval.Status != ApprovalStatus.Approved)
+            if (approval.IsFrozen || approval.Status != ApprovalStatus.Approved)
                 return approval;
             approval = await CheckAsync(client, approval.Id, cancellationToken);
             if (!approval.IsFrozen)
@@ -112,11 +112,13 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
     private async Task<Approval> WaitAsync(Approval pending, CancellationToken stop, CancellationToken cancellationToken)
     {
         var howToResume = HowToResume ?? $"To resume waiting, run: approvals wait {pending.Id}";
-        var stillPending = $" The request is still pending. {howToResume}";
-        var deadline = pending.Deadline is null || pending.Hold is { Ready: true } ? "" : $" until {Format.Time(pending.Deadline)}";
+        var stillPending = pending.IsFrozen ? $" {howToResume}" : $" The request is still pending. {howToResume}";
+        var isReady = pending.IsFrozen || pending.Hold is { Ready: true };
+        var deadline = pending.Deadline is null || isReady ? "" : $" until {Format.Time(pending.Deadline)}";
         if (ApprovalView.UncheckedRules(pending.Unchecked) is { } rules)
             session.Terminal.Tell(new Rows(rules));
-        session.Terminal.Tell($"Waiting for {ApprovalView.WaitingOn(pending)}{deadline}: {session.PageOf(pending.Id)}");
+        var awaited = pending.IsFrozen ? "the end of a freeze" : ApprovalView.WaitingOn(pending);
+        session.Terminal.Tell($"Waiting for {awaited}{deadline}: {session.PageOf(pending.Id)}");
         try
         {
             return await session.Terminal.WithProgressAsync(
@@ -124,7 +126,8 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            session.Terminal.Tell($"No decision yet.{(cancelsOnExit ? "" : stillPending)}");
+            var outcome = pending.IsFrozen ? "The freeze has not ended." : "No decision yet.";
+            session.Terminal.Tell($"{outcome}{(cancelsOnExit ? "" : stillPending)}");
             return pending;
         }
         catch (ApprovalsException late) when (late.Code == ErrorCodes.Expired)

@@ -30,14 +30,18 @@ public sealed record Approval
     /// <summary>The freeze or start time that delays the request; null if there is none, and before server 0.5.0.</summary>
     public Hold? Hold { get; set; }
 
+    /// <summary>The freeze that keeps anything from starting under this approval, even after its use; null if there is none.</summary>
+    public Hold? StartHold { get; set; }
+
     /// <summary>The start time that the requester chose; null if there is none.</summary>
     public DateTimeOffset? NotBefore { get; set; }
 
     /// <summary>Whether the request was approved before a freeze that keeps its action from starting.</summary>
-    internal bool IsFrozen => Status == ApprovalStatus.Approved && EffectiveStatus == Contracts.EffectiveStatus.Pending;
+    internal bool IsFrozen => Status == ApprovalStatus.Approved && (IsWaiting || StartHold is not null);
 
-    /// <summary>Whether the requester has to keep waiting, for a decision or for the end of a freeze.</summary>
-    internal bool IsWaiting => Status == ApprovalStatus.Pending || IsFrozen;
+    /// <summary>Whether a wait for the decision continues: the request is pending, or a freeze holds its unused approval.</summary>
+    internal bool IsWaiting => Status == ApprovalStatus.Pending
+        || (Status == ApprovalStatus.Approved && EffectiveStatus == Contracts.EffectiveStatus.Pending);
 
     /// <summary>One line of 1 to 200 characters; <c>(erased)</c> after the approval was erased.</summary>
     public required string Title { get; init; }

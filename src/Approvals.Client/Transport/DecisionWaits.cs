@@ -22,6 +22,19 @@ internal sealed class DecisionWaits(HttpClient http, Exchange exchange, Approval
         return decided;
     }
 
+    /// <summary>The server does not hold the poll for a used approval, so it is repeated until the freeze has ended.</summary>
+    public async Task<Approval> RunUntilStartAsync(Guid id, Action<Hold?>? onHold, CancellationToken cancellationToken)
+    {
+        var backoff = new Backoff(options);
+        while (true)
+        {
+            var decided = await RunAsync(id, onHold, cancellationToken).ConfigureAwait(false);
+            if (decided.StartHold is null)
+                return decided;
+            await Task.Delay(backoff.Next(null), options.Time, cancellationToken).ConfigureAwait(false);
+        }
+    }
+
     private async Task<Approval> WaitAsync(Guid id, Action<Hold?>? onHold, CancellationToken cancellationToken)
     {
         try

@@ -3,7 +3,8 @@ using System.Collections.Concurrent;
 namespace Approvals.Client.Workflows;
 
 /// <summary>Asks the handlers whether granted approvals are still valid, and collects them for the run.</summary>
-internal sealed class ApprovalChecks(IReadOnlyDictionary<string, IJobHandler> handlers, RunJournal journal, CancellationToken stop)
+internal sealed class ApprovalChecks(
+    IReadOnlyDictionary<string, IJobHandler> handlers, RunJournal journal, Action<Job, string> report, CancellationToken stop)
 {
     private const int MaxCheckPasses = 3;
 
@@ -49,11 +50,19 @@ internal sealed class ApprovalChecks(IReadOnlyDictionary<string, IJobHandler> ha
         return [];
     }
 
+    /// <inheritdoc cref="IExpiringJobHandler.WaitForStartAsync"/>
+    public Task<JobResult?> WaitForStartAsync(ApprovalLapse frozen)
+    {
+        var approval = frozen.Approval;
+        report(approval.Job, $"approval {ApprovalOutput.Of(approval.Result).ApprovalId}: {frozen.Failure.Reason}");
+        return HandlerOf(approval).WaitForStartAsync(approval.Result, stop);
+    }
+
     private async Task<ApprovalLapse?> FindLapseAsync(GrantedApproval approval)
     {
         var failure = await HandlerOf(approval).CheckAsync(approval.Result, stop).ConfigureAwait(false);
         // An approval of other values is requested again like an expired one. A revocation still stops the job.
-        if (failure is null && approval.Change is not null)
+        if (failure is null or { ErrorCode: ErrorCodes.Frozen } && approval.Change is not null)
             failure = JobResult.Failure("An approved output or command has changed.") with { ErrorCode = ErrorCodes.Expired };
         return failure is null ? null : new ApprovalLapse(approval, failure, approval.Change ?? ApprovalLapse.Expiration);
     }

@@ -122,6 +122,26 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
         return current.Status == JobStatus.Succeeded ? null : current;
     }
 
+    async Task<JobResult?> IExpiringJobHandler.WaitForStartAsync(JobResult result, CancellationToken cancellationToken)
+    {
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, CiJob?.Cancelled ?? CancellationToken.None);
+        try
+        {
+            await client.WaitForStartAsync(ApprovalOutput.Of(result).ApprovalId, stop.Token).ConfigureAwait(false);
+            CiJob?.Check();
+            stop.Token.ThrowIfCancellationRequested();
+            return null;
+        }
+        catch (ApprovalsException refusal)
+        {
+            return refusal.Code == ErrorCodes.Expired ? null : JobResult.Of(refusal);
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return JobResult.Failure("The CI job was cancelled.");
+        }
+    }
+
     Task<JobResult?> IExpiringJobHandler.CollectAsync(JobResult result, string collector, CancellationToken cancellationToken) =>
         CollectAsync(ApprovalOutput.Of(result).ApprovalId, collector, cancellationToken);
 
@@ -158,7 +178,7 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
                 run.Report($"approval {approval.Id} is waiting for {approvers}: {client.PageOf(approval.Id)}");
             }
 
-            if (approval.IsWaiting)
+            if (approval.IsWaiting || approval.IsFrozen)
                 approval = await client.WaitAndReportAsync(approval, run.Report, needed.Token).ConfigureAwait(false);
             if (approval.Status != ApprovalStatus.Approved)
                 return JobResult.Failure(ApprovalCheck.DescribeDecision(approval), OutputOf(approval));

@@ -6,7 +6,6 @@ internal sealed record ApprovalLapse(GrantedApproval Approval, JobResult Failure
 {
     public const string Expiration = "the approval has expired";
 
-    /// <summary>The repeated job finds the same approval and waits. The files are compared again after that wait.</summary>
     public bool IsFrozen => Failure.ErrorCode == ErrorCodes.Frozen;
 
     public bool IsRenewable => IsFrozen || Failure.ErrorCode is ErrorCodes.Expired or ErrorCodes.AlreadyCollected;

@@ -26,7 +26,8 @@ internal sealed class RequiredApprovals(
     public async Task<string?> FindInvalidAsync(
         Job job, bool usesApprovals, Dictionary<string, JobResult> dependencies, Dictionary<string, Guid> requests)
     {
-        for (var renewals = 0; ; renewals++)
+        var renewals = 0;
+        while (true)
         {
             var approvals = new List<GrantedApproval>();
             foreach (var id in demand.RequiredBy(job.Id))
@@ -48,19 +49,25 @@ internal sealed class RequiredApprovals(
             }
 
             var invalid = await checks.CheckAsync(approvals).ConfigureAwait(false);
+            // Asking for the next approval starts nothing.
+            invalid.RemoveAll(lapse => lapse.IsFrozen && !usesApprovals);
             if (invalid.Count == 0 && usesApprovals)
                 invalid = await checks.CollectAsync(approvals).ConfigureAwait(false);
             if (invalid.Count == 0)
                 return null;
             if (invalid.Find(lapse => !lapse.IsRenewable) is { } final)
                 return await FailAsync(final.Approval, final.Failure).ConfigureAwait(false);
-            if (renewals == MaxRenewals)
-                return await FailAsync(invalid[0].Approval, TooManyRenewals(job, invalid[0])).ConfigureAwait(false);
 
-            // The files can change while approvers decide again.
-            foreach (var approval in invalid.Select(lapse => lapse.Approval).Union(approvals.Where(checks.IsUnused)))
+            var lapsed = invalid.FindAll(lapse => !lapse.IsFrozen);
+            if (lapsed.Count == 0 && await checks.WaitForStartAsync(invalid[0]).ConfigureAwait(false) is { } failure)
+                return await FailAsync(invalid[0].Approval, failure).ConfigureAwait(false);
+            if (lapsed.Count > 0 && renewals++ == MaxRenewals)
+                return await FailAsync(lapsed[0].Approval, TooManyRenewals(job, lapsed[0])).ConfigureAwait(false);
+
+            // The files can change during a freeze, and while approvers decide again.
+            foreach (var approval in lapsed.Select(lapse => lapse.Approval).Union(approvals.Where(checks.IsUnused)))
                 subjects.Forget(approval.Job);
-            runs.Renew(invalid, askAgain);
+            runs.Renew(lapsed, askAgain);
         }
     }
 

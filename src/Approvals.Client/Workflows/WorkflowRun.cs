@@ -36,7 +36,7 @@ internal sealed class WorkflowRun : IDisposable
         stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         runs = new JobRuns(stop.Token);
         subjects = new ApprovalSubjects(jobs, handlers, approvalResults, journal, stop.Token);
-        var checks = new ApprovalChecks(handlers, journal, stop.Token);
+        var checks = new ApprovalChecks(handlers, journal, (job, message) => Report(job, JobStage.Running, message), stop.Token);
         approvals = new RequiredApprovals(jobs, demand, runs, subjects, checks, AskAgainAsync, EndAsync);
     }
 
@@ -122,8 +122,7 @@ internal sealed class WorkflowRun : IDisposable
 
     private Task<JobResult> AskAgainAsync(ApprovalLapse lapse)
     {
-        if (!lapse.IsFrozen)
-            Report(lapse.Approval.Job, JobStage.Running, $"{lapse.Cause}; requesting it again");
+        Report(lapse.Approval.Job, JobStage.Running, $"{lapse.Cause}; requesting it again");
         return StartAsync(lapse.Approval.Job);
     }
 

@@ -3,7 +3,7 @@ using Approvals.Domain.Principals;
 
 namespace Approvals.Domain.Holds;
 
-/// <summary>The rules for exempting a request or an unused approval from the current freezes.</summary>
+/// <summary>The rules for exempting a request or an approval from the current freezes.</summary>
 internal static class ExemptionRules
 {
     public static GuardResult Exempt(DecisionContext context, ApprovalCommand.Exempt command) =>
@@ -32,7 +32,7 @@ internal static class ExemptionRules
 
     private static GuardResult Record(DecisionContext context, ApprovalCommand.Exempt command)
     {
-        if (command.IsCollected || FreezesToBypass(context) is not { } freezes)
+        if (FreezesToBypass(context) is not { } freezes)
             return GuardResult.Done;
         var exempted = new ApprovalEvent.Exempted(context.Approval!.NameOf(command.Caller), command.Reason, freezes);
         return context.Accept(command, command.Caller, exempted with { Call = command.Call });

@@ -2,7 +2,7 @@ using Approvals.Domain.Principals;
 
 namespace Approvals.Domain.Holds;
 
-/// <summary>A period in which the covered requests are not approved, and their unused approvals cannot start.</summary>
+/// <summary>A period in which the covered requests are not approved, and nothing starts under their approvals.</summary>
 public sealed record Freeze
 {
     public required Guid Id { get; init; }

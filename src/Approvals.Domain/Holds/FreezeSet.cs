@@ -10,17 +10,25 @@ public sealed record FreezeSet(long Changes, IReadOnlyList<Freeze> All)
 
     public FreezeSet Without(Guid id) => this with { All = [.. All.Where(freeze => freeze.Id != id)] };
 
-    /// <summary>The active freezes that hold a pending request or an unused approval.</summary>
+    /// <summary>The active freezes that apply to a pending request or a valid approval, used or not.</summary>
     public IEnumerable<Freeze> Covering(Approval approval, DateTimeOffset now) =>
         All.Count > 0 && CanBeFrozen(approval, now) ? ApplyingTo(approval, now) : [];
 
     /// <summary>The current hold that ends last; null if there is none.</summary>
     public Hold? HoldOf(Approval approval, DateTimeOffset now) => LongestHoldOf(approval, now)?.Hold;
 
-    /// <summary>True if lifting the freeze would approve the request, or let its unused approval start.</summary>
+    /// <summary>The freeze that keeps anything from starting under a valid approval, including a retry or a later job.</summary>
+    public Hold? StartHoldOf(Approval approval, DateTimeOffset now) =>
+        approval is Approval.Decided && LongestFreezeOf(approval, now) is { } freeze
+            ? new Hold(HoldKind.Freeze, freeze.Reason, freeze.Until, Ready: true)
+            : null;
+
+    /// <summary>True if lifting the freeze would approve the request, or let something start under its approval.</summary>
     public bool ReleasesOnLift(Guid freeze, Approval approval, DateTimeOffset now)
     {
-        var hasTimedOut = approval is Approval.Pending && approval.Deadline <= now;
+        if (approval is Approval.Decided)
+            return StartHoldOf(approval, now) is not null && Without(freeze).StartHoldOf(approval, now) is null;
+        var hasTimedOut = approval.Deadline <= now;
         return !hasTimedOut && HoldOf(approval, now) is { Ready: true } && Without(freeze).HoldOf(approval, now) is null;
     }
 
@@ -32,7 +40,7 @@ public sealed record FreezeSet(long Changes, IReadOnlyList<Freeze> All)
     internal (Hold Hold, Guid? Freeze)? LongestHoldOf(Approval approval, DateTimeOffset now)
     {
         var isReady = approval is Approval.Decided || approval.Ready is not null;
-        var freeze = Covering(approval, now).MaxBy(covering => covering.Until ?? DateTimeOffset.MaxValue);
+        var freeze = IsUnused(approval) ? LongestFreezeOf(approval, now) : null;
         var start = approval is Approval.Pending ? approval.Request.NotBefore : null;
         if (start > now && (freeze is null || freeze.Until < start))
             return (new Hold(HoldKind.StartTime, null, start, isReady), null);
@@ -53,10 +61,15 @@ public sealed record FreezeSet(long Changes, IReadOnlyList<Freeze> All)
     {
         { Request.Administration: not null } => false,
         Approval.Pending => true,
-        Approval.Decided { Decision.Cause: not Cause.Override, CollectedAt: null, Redemptions.Count: 0, Result: null } =>
-            approval.StatusWithoutFreezesAt(now) == EffectiveStatus.Approved,
+        Approval.Decided { Decision.Cause: not Cause.Override } => approval.StatusWithoutFreezesAt(now) == EffectiveStatus.Approved,
         _ => false,
     };
+
+    private static bool IsUnused(Approval approval) =>
+        approval is Approval.Pending or Approval.Decided { CollectedAt: null, Redemptions.Count: 0, Result: null };
+
+    private Freeze? LongestFreezeOf(Approval approval, DateTimeOffset now) =>
+        Covering(approval, now).MaxBy(freeze => freeze.Until ?? DateTimeOffset.MaxValue);
 
     private IEnumerable<Freeze> ApplyingTo(Approval approval, DateTimeOffset now) => ActiveAt(now)
         .Where(freeze => freeze.Covers(approval.Request.Policy?.Name))

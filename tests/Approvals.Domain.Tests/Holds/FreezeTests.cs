@@ -95,8 +95,19 @@ public sealed class FreezeTests
 
         var earlier = Given(Requested(Deploy), Approved(Ann), During(Incident));
         earlier.Freezes.HoldOf(earlier.Decision() with { CollectedAt = Start }, Start).ShouldBeNull();
-        earlier.When(Hotfix with { IsCollected = true }).ThenUnchanged();
         earlier.When(Redeem with { IsCollected = true }).Decision().Redemptions.ShouldHaveSingleItem();
+    }
+
+    [Fact]
+    public void Nothing_more_starts_under_a_used_approval_until_it_is_exempted()
+    {
+        var used = Given(Requested(Deploy), Approved(Ann), Done(Redeem), During(Incident));
+
+        used.CurrentView().EffectiveStatus.ShouldBe(EffectiveStatus.Approved);
+        used.CurrentView().StartHold.ShouldNotBeNull().Reason.ShouldBe("Incident");
+        used.Freezes.ReleasesOnLift(Incident.Id, used.Decision(), Start).ShouldBeTrue();
+        used.Freezes.ReleasesOnLift(Holiday.Id, used.Decision(), Start).ShouldBeFalse();
+        used.When(Hotfix).Then(Exempted(Operator)).CurrentView().StartHold.ShouldBeNull();
     }
 
     [Fact]

@@ -11,7 +11,7 @@ def check(exchange: Exchange, path: str) -> Approval:
     approval = Approval(read(exchange.send(Call.get(path))))
     if approval.effective_status is None:
         approval["effectiveStatus"] = _status_at_gate(exchange, path, approval)
-    if approval.effective_status == "approved":
+    if approval.effective_status == "approved" and not approval.start_hold:
         return approval
     if approval.effective_status in ("rejected", "cancelled"):
         raise Rejected(approval)
@@ -49,8 +49,9 @@ def _unusable(approval: Approval) -> ApprovalsException:
         return _error(approval, text, 410, ErrorCodes.REVOKED)
     if status == "expired":
         return _error(approval, "has expired", 410, ErrorCodes.EXPIRED)
-    if approval.status == "approved" and approval.hold:
-        text = f"is on hold {describe_hold(approval.hold)}"
+    hold = approval.start_hold or approval.hold
+    if approval.status == "approved" and hold:
+        text = f"is on hold {describe_hold(hold)}"
         return _error(approval, text, 409, ErrorCodes.FROZEN)
     if status == "pending":
         return _error(approval, "is pending", 409, ErrorCodes.NOT_DECIDED)

@@ -258,6 +258,8 @@ class Approval(JsonObject):
     valid_until: Optional[datetime.datetime]
     """After this time it counts no more; None: it counts for ever."""
     hold: Optional[Hold]
+    start_hold: Optional[Hold]
+    """The freeze that keeps anything from starting, even after a use."""
     not_before: Optional[datetime.datetime]
     revoked: Optional[Revocation]
     """None unless the approval was revoked. `status` stays `approved`."""

@@ -43,6 +43,7 @@ internal static class ViewsAgree
     {
         var read = world.Read(request);
         var current = status is EffectiveStatus.Approved && world.IsFrozen(request) ? EffectiveStatus.Pending : status;
+        var isStartHeld = status is EffectiveStatus.Approved && world.IsCovered(request);
         var actions = AvailableActions.Of(read, Cast.Operator, world.Now);
         var voters = Cast.Names.Select(world.CallerOf);
         var redeemed = world.Try(request, Redemptions.Of(world.CallerOf(request.Submission.Requester), "unused audience"));
@@ -52,6 +53,7 @@ internal static class ViewsAgree
         [
             ("status", ApprovalView.StatusOf(request.State) == Enum.Parse<ApprovalStatus>(recorded)),
             ("a read by ID", ApprovalView.Of(read, world.Now).EffectiveStatus == current),
+            ("startHold", (ApprovalView.Of(read, world.Now).StartHold is not null) == isStartHeld),
             ("the Approve button", voters.All(by => IsAsked(AvailableActions.Of(read, by, world.Now)) == request.Inbox.Lists(by))),
             ("the Cancel button", actions.Cancel.IsOpen == (status is EffectiveStatus.Pending)),
             ("the Revoke button", actions.RevokeApproval.IsOpen == (status is EffectiveStatus.Approved or EffectiveStatus.Expired)),

@@ -30,7 +30,7 @@ internal static class HoldServices
 
     public static string? Exempt(this World world, TrackedRequest request, Principal sender)
     {
-        var command = new ApprovalCommand.Exempt(world.CallerOf(sender), "Hotfix") { IsCollected = request.IsCollected };
+        var command = new ApprovalCommand.Exempt(world.CallerOf(sender), "Hotfix");
         if (world.Try(request, command).Refusal is { } refusal)
             return refusal.Detail;
         if (sender == Cast.Operator.Self)

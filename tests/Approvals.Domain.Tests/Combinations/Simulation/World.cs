@@ -34,8 +34,10 @@ internal sealed class World(int seed, PolicyDocument policy)
 
     public PlantedFault Fault { get; init; }
 
-    public bool IsFrozen(TrackedRequest request) =>
-        Freezes.Exists(freeze => freeze.Covers(request, Now)) && !request.HasStarted && request.Ledger.Decision?.Cause != Cause.Override;
+    public bool IsFrozen(TrackedRequest request) => IsCovered(request) && !request.HasStarted;
+
+    public bool IsCovered(TrackedRequest request) =>
+        Freezes.Exists(freeze => freeze.Covers(request, Now)) && request.Ledger.Decision?.Cause != Cause.Override;
 
     /// <summary>The state that a read by ID returns.</summary>
     public Approval Read(TrackedRequest request)
