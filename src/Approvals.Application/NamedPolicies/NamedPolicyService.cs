@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using Approvals.Application.Access;
 using Approvals.Application.AdminLog;
+using Approvals.Application.Holds;
 using Approvals.Application.Protection;
 using Approvals.Domain;
 using Approvals.Domain.Creation;
@@ -13,7 +14,8 @@ using Approvals.Domain.Requests;
 namespace Approvals.Application.NamedPolicies;
 
 /// <summary>The named policies. A change holds for every request that is made after it was acknowledged, on every node.</summary>
-public sealed class NamedPolicyService(INamedPolicyStore store, AccessCache cache, RequestDefaults defaults, IProtectedCalls calls)
+public sealed class NamedPolicyService(
+    INamedPolicyStore store, AccessCache cache, RequestDefaults defaults, IProtectedCalls calls, IFreezeStore? freezes = null)
     : ICurrentPolicies
 {
     /// <summary>The newest versions, with every change that was acknowledged before this was called.</summary>
@@ -111,6 +113,8 @@ public sealed class NamedPolicyService(INamedPolicyStore store, AccessCache cach
                 return null;
             if (Mismatch(last, versions) is { } refusal)
                 return refusal;
+            if (await RefusalOfDeletionAsync(name, cancellationToken).ConfigureAwait(false) is { } frozen)
+                return frozen;
             var change = PolicyChange.After(last, name, null, caller, now, Salt(), record);
             if (await AppendAsync([change], caller, cancellationToken).ConfigureAwait(false))
                 return null;
@@ -149,6 +153,15 @@ public sealed class NamedPolicyService(INamedPolicyStore store, AccessCache cach
         }
 
         return ExampleRunner.Failures(document, defaults) is { Count: > 0 } failures ? (null, failures) : (document, errors);
+    }
+
+    /// <summary>A freeze covers policies by name, so it would not cover the policy that replaces a deleted one.</summary>
+    internal async Task<Refusal?> RefusalOfDeletionAsync(string name, CancellationToken cancellationToken)
+    {
+        var open = freezes is null ? [] : (await freezes.LoadAsync(cancellationToken).ConfigureAwait(false)).All;
+        return open.Any(freeze => freeze.Policies is not null && freeze.Covers(name))
+            ? new Refusal(RefusalCode.Forbidden, "A freeze names this policy, and would not cover its replacement. Lift the freeze first.")
+            : null;
     }
 
     /// <inheritdoc cref="INamedPolicyStore.AppendAsync"/>

@@ -43,6 +43,8 @@ public sealed class PolicyBatches(NamedPolicyService policies, INamedPolicyStore
 
     private async Task<PolicyEdit> ValidateAsync(PolicyEdit edit, Dictionary<string, string[]> errors, CancellationToken cancellationToken)
     {
+        if (edit.Document is null && await policies.RefusalOfDeletionAsync(edit.Name, cancellationToken) is { } frozen)
+            errors[$"policies.{edit.Name}"] = [frozen.Detail];
         if (edit.Document is null)
             return edit;
         var (document, faults) = await policies.ValidateAsync(edit.Name, edit.Document, cancellationToken);
