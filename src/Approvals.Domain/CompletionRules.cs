@@ -35,7 +35,15 @@ internal static class CompletionRules
     {
         if (context.Approval is Approval.Pending { Request.Administration: null })
             context.Raise(ApprovalEvent.Decided.Cancellation(Cause.Superseded, []) with { SupersededBy = command.By });
-        return GuardResult.Done;
+        // A revocation would also end an allowance, which the newer request does not replace.
+        if (!command.AwaitsCollection || context.Approval is not Approval.Decided { Erased: false, Allowance: null } unused)
+            return GuardResult.Done;
+        if (context.ConsultFreezes().HoldOf(unused, context.Now) is null)
+            return GuardResult.Done;
+
+        var requester = unused.Request.Requester;
+        var revoked = new ApprovalEvent.Revoked(requester, $"A newer request replaced it during a freeze: {command.By}");
+        return context.Accept(command, new Caller(requester, [], Roles.Requester), revoked);
     }
 
     public static GuardResult Erase(DecisionContext context, ApprovalCommand.Erase command) =>

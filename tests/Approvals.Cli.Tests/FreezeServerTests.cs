@@ -14,16 +14,21 @@ public sealed class FreezeServerTests(RealService service) : IClassFixture<RealS
     public async Task Operator_freezes_exempts_a_hotfix_and_lifts()
     {
         var freeze = await IdOfAsync(Operator, "freeze", "start", "--reason", "Incident");
-        var hotfix = await IdOfAsync(Requester, "request", "--title", "Hotfix");
         var feature = await IdOfAsync(Requester, "request", "--title", "Feature");
+        var hotfix = await IdOfAsync(Requester, "request", "--title", "Hotfix");
         await OutputOfAsync(Operator, "approve", hotfix);
         await OutputOfAsync(Operator, "approve", feature);
 
         (await OutputOfAsync(Requester, "freeze", "list")).ShouldMatch("active +all requests .* Incident");
-        await OutputOfAsync(Operator, "freeze", "exempt", hotfix, "--reason", "Fixes it.");
+        var exemption = await Run.Async(service, Operator, ["freeze", "exempt", hotfix, "--reason", "Fixes it."]);
+        exemption.Exit.ShouldBe(0, exemption.Error);
+        exemption.Error.ShouldMatch("(?s)older requests can start after.*Feature.*cancel");
         await OutputOfAsync(Requester, "wait", hotfix);
         (await OutputOfAsync(Operator, "freeze", "lift", freeze, "--dry-run")).ShouldContain("Feature");
-        (await Run.Async(service, Operator, ["freeze", "lift", freeze, "--dry-run"])).Error.ShouldContain("Unused approvals");
+        await OutputOfAsync(Requester, "comment", feature, "--body", "Outdated");
+        var preview = await Run.Async(service, Operator, ["freeze", "lift", freeze, "--dry-run"]);
+        preview.Error.ShouldContain("approvals before the freeze");
+        preview.Error.ShouldMatch($"Warning for {feature[^8..]}: .*Outdated");
         (await OutputOfAsync(Requester, "show", feature)).ShouldContain("has its approvals. On hold for a freeze: Incident");
         (await OutputOfAsync(Requester, "list")).ShouldContain("the end of a freeze");
         (await OutputOfAsync(Operator, "freeze", "lift", freeze[^8..])).ShouldContain("Feature");

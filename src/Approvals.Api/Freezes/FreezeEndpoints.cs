@@ -1,8 +1,10 @@
 using Approvals.Api.Commands;
 using Approvals.Application.Freezes;
+using Approvals.Application.Holds;
 using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Holds;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Http.Answers;
 using Approvals.Http.Binding;
@@ -22,7 +24,7 @@ internal static class FreezeEndpoints
         var freezes = api.MapGroup("/freezes");
         freezes.MapGet("", List).WithName("Freezes").WithSummary("Lists the current and planned freezes.");
         api.MapPost("/approvals/{id}/exempt", Exempt).WithName("Exempt")
-            .WithSummary("Exempts a request or unused approval from the current freezes. Requires the operator role.")
+            .WithSummary("Exempts a request or approval from the current freezes. Requires the operator role.")
             .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.ApprovalRequired);
 
         var operators = freezes.MapGroup("").RequireRole(Roles.Operator, "operator");
@@ -58,7 +60,11 @@ internal static class FreezeEndpoints
     {
         if (await freezes.PreviewLiftAsync(request.Id, request.Context.RequestAborted) is not { } preview)
             return Problems.Of(FreezeService.NotFound, null);
-        return JsonAnswer.Of(new ReleaseList([.. preview.Items.Select(clock.ListItemOf)], preview.Total));
+        var items = preview.Items.Select(clock.ListItemOf).ToList();
+        return JsonAnswer.Of(new ReleaseList(items, preview.Total, items.ConvertAll(NoticesOf), LiftedRequests.Boundary));
+
+        IReadOnlyList<string> NoticesOf(ApprovalView item) =>
+            [.. preview.Notices[item.Id].Select(notice => notice.Text(at => LocalTime.Text(at, TimeZoneInfo.Utc)))];
     }
 
     private static async Task<Results<NoContent, Problem>> Lift(ChangeRequest request, FreezeService freezes)

@@ -5,18 +5,21 @@ using Approvals.Application.Cluster;
 using Approvals.Application.Holds;
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.Protection;
+using Approvals.Application.Reading;
+using Approvals.Application.Review;
 using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Holds;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Facts.Notices;
 
 namespace Approvals.Application.Freezes;
 
 /// <summary>Starts, lists and lifts freezes. Only a lift is a protected call, because nothing may delay a freeze.</summary>
 public sealed class FreezeService(
     IFreezeStore store, FreezeCache cache, IReadyRequests ready, ICurrentPolicies policies, IProtectedCalls protectedCalls,
-    IOlderVersions older, DatabaseClock clock)
+    IOlderVersions older, DatabaseClock clock, IApprovalReader reader, RequestNoticeReader noticeReader)
 {
     private const int MaxPreviewItems = 100;
 
@@ -77,8 +80,35 @@ public sealed class FreezeService(
         if (freeze is null)
             return null;
 
-        var (items, total) = await ready.ReleasedByAsync(id, MaxPreviewItems, cancellationToken);
-        return new LiftPreview(freeze, items, total);
+        var lifted = await ready.ReleasedByAsync(id, MaxPreviewItems, cancellationToken);
+        // Only a read by ID has the comments.
+        var items = await Task.WhenAll(lifted.Items.Select(async item => await reader.FindAsync(item.Id, cancellationToken) ?? item));
+        var notices = new Dictionary<Guid, IReadOnlyList<RequestNotice>>();
+        foreach (var item in items)
+            notices[item.Id] = [.. NoticesOfLift(item, lifted.Hotfixes), .. await noticeReader.ReadForLiftAsync(item, cancellationToken)];
+        return new LiftPreview(freeze, items, lifted.Total, notices);
+    }
+
+    /// <summary>The held requests that can start after this one if it is exempted. The result is only for operators.</summary>
+    public async Task<IReadOnlyList<Approval>> OvertakenByAsync(Approval hotfix, CancellationToken cancellationToken)
+    {
+        var older = new List<Approval>();
+        foreach (var freeze in hotfix.Freezes?.Covering(hotfix, clock.RequireNow()) ?? [])
+        {
+            var lifted = await ready.ReleasedByAsync(freeze.Id, MaxPreviewItems, cancellationToken);
+            older.AddRange(lifted.Items.Where(item => Overtakes(hotfix, item)));
+        }
+
+        return older;
+    }
+
+    private static bool Overtakes(Approval hotfix, Approval held) =>
+        hotfix.CreatedAt > held.CreatedAt && hotfix.Request.Policy?.Name == held.Request.Policy?.Name;
+
+    private static IEnumerable<RequestNotice> NoticesOfLift(Approval item, IReadOnlyList<Approval> hotfixes)
+    {
+        if (hotfixes.Any(hotfix => Overtakes(hotfix, item)))
+            yield return new RequestNotice("A newer request has bypassed this freeze. Releasing this older one may undo it");
     }
 
     private static FreezeResult Refuse(Refusal refusal) => new(null, refusal, Changed: false);

@@ -1,8 +1,10 @@
 using Approvals.Domain;
 using Approvals.Domain.Holds;
+using Approvals.Facts.Notices;
 
 namespace Approvals.Application.Freezes;
 
 /// <summary>The requests that lifting a freeze would release now.</summary>
 /// <param name="Total">Includes the requests that do not fit in <paramref name="Items"/>.</param>
-public sealed record LiftPreview(Freeze Freeze, IReadOnlyList<Approval> Items, int Total);
+public sealed record LiftPreview(
+    Freeze Freeze, IReadOnlyList<Approval> Items, int Total, IReadOnlyDictionary<Guid, IReadOnlyList<RequestNotice>> Notices);

@@ -5,12 +5,12 @@ namespace Approvals.Application.Reading;
 /// <summary>Finds the requests whose place a newer one takes: that of the same requester, policy, workflow and concurrency.</summary>
 public interface ISupersededRequests
 {
-    /// <summary>The most results of one call.</summary>
+    /// <summary>The most pending requests that one call finds.</summary>
     const int Limit = 100;
 
     /// <summary>
     /// The older requests that are pending. The approval itself is among the results if a newer one exists: that one may have been committed first, and has not
-    /// found this one then.
+    /// found this one then. During a freeze, the results also include older approvals that await their collection.
     /// </summary>
     /// <param name="approval">A new approval with a concurrency.</param>
     /// <exception cref="Journal.JournalUnavailableException">The database did not answer.</exception>

@@ -33,11 +33,17 @@ public sealed class RequestNoticeReader(IRelatedRequests requests, IDisplayNames
         }
     }
 
+    /// <summary>For the operator who lifts a freeze, and so lets a ready request or an earlier approval start.</summary>
+    public Task<IReadOnlyList<RequestNotice>> ReadForLiftAsync(Approval approval, CancellationToken cancellationToken) =>
+        FindAsync(approval, new RemarkNotices(approval, _ => false), _ => true, cancellationToken);
+
     private async Task<IReadOnlyList<RequestNotice>> ReadAsync(
+        Approval approval, RemarkNotices remarks, Func<Approval, bool> mayRead, CancellationToken token) =>
+        approval is Approval.Pending ? await FindAsync(approval, remarks, mayRead, token) : [];
+
+    private async Task<IReadOnlyList<RequestNotice>> FindAsync(
         Approval approval, RemarkNotices remarks, Func<Approval, bool> mayRead, CancellationToken token)
     {
-        if (approval is not Approval.Pending)
-            return [];
         var restore = RequestNotices.OfRestore(await requests.FindRestoreAsync(approval, token));
         if (approval.Request.Administration is not null)
             return restore;

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
 using Approvals.Cli.Service;
+using Approvals.Common.Text;
 using Spectre.Console;
 
 namespace Approvals.Cli.Commands;
@@ -10,6 +11,7 @@ namespace Approvals.Cli.Commands;
 internal static class FreezeCommands
 {
     private const string Route = "api/freezes";
+    private const string HowToStop = "To stop one, run 'approvals cancel ID' or 'approvals revoke ID --reason TEXT', as its row says.";
 
     public static Command Build(Session session) => new("freeze", "Hold requests during an incident or a holiday.")
     {
@@ -71,7 +73,7 @@ internal static class FreezeCommands
             var id = await ShortId.ResolveAsync(parsed.GetValue(target)!, ListAsync, "freeze", "approvals freeze list");
             var releases = await api.GetAsync($"{Route}/{id:D}/releases", AnswerJson.Default.FreezeReleases, cancellationToken);
             PrintReleases(session, parsed, releases);
-            session.Terminal.Tell("Unused approvals from before the freeze can also start again, if they are still valid.");
+            session.Terminal.Tell(HiddenCharacters.MarkLine(releases.Note));
             if (parsed.GetValue(dryRun))
                 return ExitCodes.Ok;
             if (releases.Total > 0 && !parsed.GetValue(yes) && session.Terminal.CanAsk)
@@ -102,6 +104,7 @@ internal static class FreezeCommands
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var id = await session.RequestIdAsync(parsed, parsed.GetValue(target), cancellationToken);
+            await WarnOfOlderAsync(session, session.Api(parsed), id, cancellationToken);
             var body = new ReasonBody(parsed.GetValue(reason)!);
             var approval = await session.ProtectedApi(parsed).PostAsync(
                 $"api/approvals/{id:D}/exempt", body, AnswerJson.Default.ReasonBody, AnswerJson.Default.Approval, cancellationToken);
@@ -111,11 +114,28 @@ internal static class FreezeCommands
         return command;
     }
 
+    /// <summary>An exemption changes the order of deployments, and a freeze can end without anyone seeing the list of a lift.</summary>
+    private static async Task WarnOfOlderAsync(Session session, ServiceApi api, Guid id, CancellationToken cancellationToken)
+    {
+        var hotfix = await api.GetAsync($"api/approvals/{id:D}", AnswerJson.Default.Approval, cancellationToken);
+        var freezes = await api.GetAsync(Route, AnswerJson.Default.FreezeList, cancellationToken);
+        foreach (var freeze in freezes.Items.Where(freeze => freeze.Active))
+        {
+            var held = await api.GetAsync($"{Route}/{freeze.Id:D}/releases", AnswerJson.Default.FreezeReleases, cancellationToken);
+            var older = held.Items.Where(item => item.CreatedAt < hotfix.CreatedAt && item.Policy?.Name == hotfix.Policy?.Name).ToList();
+            if (older.Count == 0)
+                continue;
+            session.Terminal.Tell("Warning: These older requests can start after this one when the freeze ends, and may undo it:");
+            session.Terminal.Tell(ApprovalView.Releases(older));
+            session.Terminal.Tell(HowToStop);
+        }
+    }
+
     private static void PrintReleases(Session session, ParseResult parsed, FreezeReleases releases)
     {
         if (releases.Total == 0)
         {
-            session.Confirm(parsed, "Lifting this freeze releases no pending requests.");
+            session.Confirm(parsed, "No request was found that waits for this freeze.");
             return;
         }
 
@@ -123,6 +143,13 @@ internal static class FreezeCommands
         session.Print(parsed, ApprovalView.Releases(releases.Items));
         if (releases.Total > releases.Items.Count)
             session.Terminal.Tell($"Showing {releases.Items.Count} of {releases.Total} requests.");
+        foreach (var (item, notices) in releases.Items.Zip(releases.Notices))
+        {
+            foreach (var notice in notices)
+                session.Terminal.Tell($"Warning for {ShortId.Of(item.Id)}: {HiddenCharacters.MarkLine(notice)}");
+        }
+
+        session.Terminal.Tell(HowToStop);
     }
 
     private static Table TableOf(IEnumerable<Freeze> freezes)

@@ -84,8 +84,12 @@ internal static class ApprovalView
 
     public static IRenderable Releases(IReadOnlyList<Approval> approvals) => List(
         approvals,
-        ["Id", "Title", "Created"],
-        approval => [IdOf(approval), Format.Line(approval.Title), Format.Line(Format.Distance(approval.CreatedAt))]);
+        ["Id", "Title", "Created", "To stop"],
+        approval =>
+        [
+            IdOf(approval), Format.Line(approval.Title), Format.Line(Format.Distance(approval.CreatedAt)),
+            Format.Line(approval.Status == ApprovalStatus.Pending ? "cancel" : "revoke"),
+        ]);
 
     public static IRenderable Decided(IReadOnlyList<Approval> approvals) => List(
         approvals,

@@ -1,5 +1,7 @@
+using System.Data.Common;
 using Approvals.Application.Holds;
 using Approvals.Domain;
+using Approvals.Domain.Reporting;
 using Approvals.Domain.Timers;
 
 namespace Approvals.Storage.Holds;
@@ -7,31 +9,30 @@ namespace Approvals.Storage.Holds;
 internal sealed class ReadyRequests(SqlDatabase database) : IReadyRequests
 {
     /// <remarks>Reads every ready request, because a request records only one of its holds.</remarks>
-    public Task<(IReadOnlyList<Approval> Items, int Total)> ReleasedByAsync(Guid freeze, int limit, CancellationToken cancellationToken) =>
-        database.SnapshotAsync<(IReadOnlyList<Approval> Items, int Total)>(
-            async connection =>
+    public Task<LiftedRequests> ReleasedByAsync(Guid freeze, int limit, CancellationToken cancellationToken) => database.SnapshotAsync(
+        async connection =>
+        {
+            var (freezes, now) = await FreezeSql.LoadAsync(connection, cancellationToken);
+            var start = freezes.All.FirstOrDefault(open => open.Id == freeze)?.From ?? now;
+            var items = new List<Approval>();
+            var hotfixes = new List<Approval>();
+            var total = 0;
+            await foreach (var request in CandidatesAsync(connection, start, cancellationToken))
             {
-                var (freezes, now) = await FreezeSql.LoadAsync(connection, cancellationToken);
-                var ready = connection.StreamAsync(
-                    $"""
-                    SELECT r.id, r.request, r.state FROM approval_requests r
-                    WHERE r.id {database.Dialect.InQuery("SELECT approval_id FROM ready_requests")} ORDER BY r.id
-                    """,
-                    null, row => StateRow.TryRestore(row.GetGuid(0), row.GetString(1), row.GetString(2)), cancellationToken);
-                var items = new List<Approval>();
-                var total = 0;
-                await foreach (var request in ready)
-                {
-                    if (request is null || !freezes.ReleasesOnLift(freeze, request, now))
-                        continue;
-                    total++;
-                    if (items.Count < limit)
-                        items.Add(request.Under(freezes));
-                }
+                if (request is Approval.Decided approved && HasBypassed(approved, freeze, start))
+                    hotfixes.Add(request);
+                if (request is Approval.Decided { Result.Outcome: ResultOutcome.Succeeded })
+                    continue;
+                if (!freezes.ReleasesOnLift(freeze, request, now))
+                    continue;
+                total++;
+                if (items.Count < limit)
+                    items.Add(request);
+            }
 
-                return (items, total);
-            },
-            cancellationToken);
+            return new LiftedRequests(items, total, hotfixes);
+        },
+        cancellationToken);
 
     public Task<IReadOnlyList<Guid>> AllowedByAsync(Guid allowance, CancellationToken cancellationToken) => database.Requests.QueryAsync(
         "SELECT approval_id FROM ready_requests WHERE allowance_id = @allowance ORDER BY approval_id",
@@ -51,4 +52,28 @@ internal sealed class ReadyRequests(SqlDatabase database) : IReadyRequests
             ORDER BY approval_id LIMIT @limit
             """,
             new { shards = shards.ToArray(), after, limit }, row => row.GetGuid(0), cancellationToken);
+
+    private static bool HasBypassed(Approval.Decided approval, Guid freeze, DateTimeOffset start) =>
+        approval.Exemptions.Any(exemption => exemption.Freezes.Contains(freeze))
+        || (approval.Decision.Cause == Cause.Override && approval.Decision.At >= start);
+
+    private static Approval? Read(DbDataReader row)
+    {
+        var approval = StateRow.TryRestore(row.GetGuid(0), row.GetString(1), row.GetString(2));
+        return approval is null ? null : RestoreSql.WithRestore(approval, row, 3);
+    }
+
+    /// <summary>Approvals since the start have a separate limit, so that other policies cannot displace the earlier ones.</summary>
+    private IAsyncEnumerable<Approval> CandidatesAsync(DbConnection connection, DateTimeOffset start, CancellationToken cancellationToken)
+    {
+        var latest = $"r.status = 'approved' ORDER BY r.decided_at DESC, r.id DESC LIMIT {LiftedRequests.SearchDepth}";
+        return FindAsync($"r.id {database.Dialect.InQuery("SELECT approval_id FROM ready_requests")} ORDER BY r.id")
+            .Concat(FindAsync($"r.decided_at > @start AND {latest}"))
+            .Concat(FindAsync($"r.decided_at <= @start AND {latest}"))
+            .OfType<Approval>();
+
+        IAsyncEnumerable<Approval?> FindAsync(string condition) => connection.StreamAsync(
+            $"SELECT r.id, r.request, r.state, {RestoreSql.AfterApproval} FROM approval_requests r WHERE {condition}",
+            new { start }, Read, cancellationToken);
+    }
 }

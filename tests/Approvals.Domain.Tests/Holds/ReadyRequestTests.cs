@@ -40,6 +40,16 @@ public sealed class ReadyRequestTests
     }
 
     [Fact]
+    public void Newer_request_revokes_an_uncollected_approval_only_during_a_freeze()
+    {
+        var supersede = new ApprovalCommand.Supersede(Id) { AwaitsCollection = true };
+
+        Given(Requested(), Approved(Ann)).When(supersede).ThenUnchanged()
+            .When(During(Incident)).When(supersede with { AwaitsCollection = false }).ThenUnchanged()
+            .When(supersede).CurrentView().EffectiveStatus.ShouldBe(EffectiveStatus.Revoked);
+    }
+
+    [Fact]
     public void Ready_request_needs_no_further_approval_delegation_or_reminder()
     {
         var held = ReadyBy(Cause.Votes)

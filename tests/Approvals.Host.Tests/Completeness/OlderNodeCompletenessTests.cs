@@ -212,7 +212,8 @@ public sealed class OlderNodeCompletenessTests
     {
         var clock = new DatabaseClock(TimeProvider.System);
         clock.Observe(DateTimeOffset.UnixEpoch, askedAt: 0);
-        var service = new FreezeService(store: null!, cache: null!, ready: null!, policies: null!, protectedCalls: null!, older, clock);
+        var service = new FreezeService(store: null!, cache: null!, ready: null!, policies: null!, protectedCalls: null!, older, clock,
+            reader: null!, noticeReader: null!);
         await service.StartAsync(new() { Reason = "Incident" }, Some.Operator, key: null, CancellationToken.None);
     }
 

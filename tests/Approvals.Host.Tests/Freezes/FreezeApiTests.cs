@@ -108,6 +108,45 @@ public sealed class FreezeApiTests(RedeemTests.Nodes nodes) : IClassFixture<Rede
     }
 
     [Fact]
+    public async Task Lift_lists_earlier_approvals_until_they_are_revoked_or_have_succeeded()
+    {
+        var (unused, running) = (await ApprovedAsync(), await ApprovedAsync());
+        (await running.Post(Ci, "/collect")).Expect(200);
+        var releases = $"/api/freezes/{await FreezeAsync()}/releases";
+
+        IdsOf(await nodes.One.GetAsync(Root, releases)).ShouldBe([running.Id, unused.Id]);
+        (await unused.Post(Root, "/revoke", Hotfix)).Expect(200);
+        (await running.Post(Ci, "/result", new { outcome = "succeeded" })).Expect(200);
+        IdsOf(await nodes.One.GetAsync(Root, releases)).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Newer_request_revokes_only_a_frozen_approval_that_is_known_to_be_unused()
+    {
+        var body = new { title = "Deploy", policy, concurrency = "production" };
+        var unknown = await ApproveAsync("unknown", "");
+        var running = await ApproveAsync("running", "?untilCollected=true");
+        (await running.Post(Ci, "/collect")).Expect(200);
+        var unused = await ApproveAsync("unused", "?untilCollected=true");
+        await FreezeAsync();
+
+        var newer = await nodes.One.CreateAsync(Ci, body);
+
+        (await unused.Get(Ci, "/decision?wait=30")).ExpectProblem(410, "expired");
+        (await unused.Get(Ci)).Json.GetProperty("revoked").GetProperty("reason").GetString().ShouldEndWith(newer.Id);
+        (await unknown.Get(Ci)).String("effectiveStatus").ShouldBe("pending");
+        (await running.Get(Ci)).String("effectiveStatus").ShouldBe("approved");
+
+        async Task<Approval> ApproveAsync(string key, string query)
+        {
+            var created = await nodes.One.SendAsync(Ci, HttpMethod.Post, "/api/approvals" + query, body, ("Idempotency-Key", key));
+            var approval = new Approval(nodes.One, created.Expect(201).String("id"));
+            (await approval.Approve(Ann)).Expect(200);
+            return approval;
+        }
+    }
+
+    [Fact]
     public async Task Exemption_ends_the_wait_but_does_not_replace_votes()
     {
         var (unused, waiting) = (await ApprovedAsync(), await AskAsync());
@@ -148,6 +187,18 @@ public sealed class FreezeApiTests(RedeemTests.Nodes nodes) : IClassFixture<Rede
         await LiftAsync(freeze);
 
         (await nodes.One.PostAsync(Ci, "/api/approvals", Body())).Expect(201).Cause.ShouldBe("allowance");
+    }
+
+    [Fact]
+    public async Task Policy_cannot_be_deleted_while_a_freeze_names_it()
+    {
+        var freeze = await FreezeAsync();
+        var batch = new JsonObject { ["policies"] = new JsonObject { [policy] = null } };
+
+        (await nodes.One.SendAsync(Root, HttpMethod.Put, "/api/policies", batch)).Text.ShouldContain("Lift the freeze first");
+        (await nodes.One.SendAsync(Root, HttpMethod.Delete, "/api/policies/" + policy)).ExpectProblem(403, "forbidden");
+        await LiftAsync(freeze);
+        (await nodes.One.SendAsync(Root, HttpMethod.Delete, "/api/policies/" + policy)).Expect(204);
     }
 
     [Fact]

@@ -72,6 +72,23 @@ public sealed class FreezePageTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Exemption_and_lift_warn_about_an_approval_that_is_older_than_a_hotfix()
+    {
+        await ApproveAsync(await AskAsync());
+        var lift = await FreezeAsync();
+        var hotfix = await AskAsync();
+        var question = await olga.GetAsync(hotfix + "/exempt");
+        question.VisibleText().ShouldContain("These older requests can start after this one");
+        await olga.SubmitAsync(question, hotfix + "/exempt", ("reason", "Hotfix"));
+        await ApproveAsync(hotfix);
+
+        var text = await olga.TextAsync(lift);
+
+        text.ShouldContain("1 request will be released");
+        text.ShouldContain("A newer request has bypassed this freeze.");
+    }
+
+    [Fact]
     public async Task Planned_freeze_is_validated_and_created_once_in_the_zone_that_the_form_named()
     {
         await SetZoneAsync(olga, "Europe/Berlin");

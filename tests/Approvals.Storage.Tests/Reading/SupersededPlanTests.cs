@@ -30,8 +30,8 @@ public sealed class SupersededPlanTests
 
         var plan = string.Join('\n', await connection.QueryAsync<string>("EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF) " + SupersededRequests.Sql(SqlDialect.Postgres), Newest));
 
-        plan.Split("approval_requests_concurrency").Length.ShouldBe(3, plan);
-        plan.ShouldNotContain("Seq Scan");
+        plan.Split("approval_requests_concurrency").Length.ShouldBe(4, plan);
+        plan.ShouldNotContain("Seq Scan on approval_requests");
         plan.ShouldNotContain("Rows Removed");
     }
 
@@ -45,6 +45,6 @@ public sealed class SupersededPlanTests
 
         var plan = await connection.QueryAsync("EXPLAIN QUERY PLAN " + SupersededRequests.Sql(SqlDialect.Sqlite), Newest, row => row.GetString(3), default);
 
-        plan.Count(step => step.StartsWith("SEARCH r USING INDEX approval_requests_concurrency (requester=? AND <expr>=? AND status=?", StringComparison.Ordinal)).ShouldBe(2, string.Join('\n', plan));
+        plan.Count(step => step.StartsWith("SEARCH r USING INDEX approval_requests_concurrency (requester=? AND <expr>=? AND status=?", StringComparison.Ordinal)).ShouldBe(3, string.Join('\n', plan));
     }
 }

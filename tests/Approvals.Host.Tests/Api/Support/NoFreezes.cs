@@ -1,6 +1,5 @@
 using Approvals.Application.AdminLog;
 using Approvals.Application.Holds;
-using Approvals.Domain;
 using Approvals.Domain.Holds;
 
 namespace Approvals.Host.Tests.Api.Support;
@@ -14,7 +13,7 @@ internal sealed class NoFreezes : IFreezeStore, IReadyRequests
 
     public Task<bool> LiftAsync(Guid id, AdminCall call, CancellationToken cancellationToken) => Task.FromResult(false);
 
-    public Task<(IReadOnlyList<Approval> Items, int Total)> ReleasedByAsync(Guid freeze, int limit, CancellationToken cancellationToken) =>
+    public Task<LiftedRequests> ReleasedByAsync(Guid freeze, int limit, CancellationToken cancellationToken) =>
         throw new NotSupportedException();
 
     public Task<IReadOnlyList<Guid>> AllowedByAsync(Guid allowance, CancellationToken cancellationToken) =>

@@ -1,0 +1,15 @@
+using Approvals.Domain;
+
+namespace Approvals.Application.Holds;
+
+/// <summary>The ready requests that a lift would approve, followed by the approvals that it would let start, newest first.</summary>
+/// <param name="Total">Includes the requests that do not fit in <paramref name="Items"/>.</param>
+/// <param name="Hotfixes">The approvals that have bypassed the freeze with an exemption or an override.</param>
+public sealed record LiftedRequests(IReadOnlyList<Approval> Items, int Total, IReadOnlyList<Approval> Hotfixes)
+{
+    /// <summary>Approvals without a time limit stay valid, and a long history must not prevent a lift.</summary>
+    public const int SearchDepth = 2000;
+
+    public static string Boundary { get; } =
+        $"Only the last {SearchDepth} approvals before the freeze are checked. Those that have reported success are not listed.";
+}
