@@ -7,10 +7,24 @@ using Microsoft.Data.Sqlite;
 namespace Approvals.Storage.Backups;
 
 /// <summary>Finds what a restore has undone, by comparing the previous database with the restored one.</summary>
+/// <remarks>
+/// The two logs are compared without a filter, so no kind of logged change can be missing. The other comparisons add instructions, and
+/// cover what older versions did not log.
+/// </remarks>
 internal static partial class LostChanges
 {
+    private const string LostEvents = """
+        FROM approval_audit_log p WHERE p.approval_id IN (SELECT id FROM restored.approval_requests)
+          AND NOT EXISTS (SELECT 1 FROM {restored} r WHERE r.approval_id = p.approval_id AND r.version = p.version AND r.hash = p.hash)
+        """;
+
     private static readonly Comparison[] Comparisons =
     [
+        new("administration log entries", "admin_log", "The backup lacks these changes. Check each, and repeat those that you need:", """
+            SELECT strftime('%Y-%m-%dT%H:%M:%fZ ', p.at / 1000.0, 'unixepoch') || p.type || coalesce(' ' || p.subject, '')
+              || coalesce(' ' || json_patch('{}', json_extract(p.payload, '$.after')), '')
+            FROM admin_log p WHERE NOT EXISTS (SELECT 1 FROM {restored} r WHERE r.position = p.position AND r.hash = p.hash)
+            """),
         Events("revoked approvals", "'revoked'",
             "Revoke these approvals again with 'approvals revoke ID --reason TEXT'. Cancel any that are pending again:"),
         new("revoked API keys", "api_keys", "Revoke these API keys again with 'approvals key revoke ID':", """
@@ -21,7 +35,7 @@ internal static partial class LostChanges
             SELECT coalesce((SELECT n.name FROM person_names n WHERE n.person_id = p.id ORDER BY n.since DESC), p.id)
             FROM people p LEFT JOIN {restored} r ON r.id = p.id WHERE p.left_at IS NOT NULL AND r.left_at IS NULL
             """),
-        new("account changes", "account_changes", "Repeat the changes to these local accounts. Their old passwords and roles apply:", """
+        new("account changes", "account_changes", "Repeat these account changes. The old passwords, passkeys and roles apply:", """
             SELECT coalesce(a.name, p.person_id) || ' (' || group_concat(DISTINCT p.type) || ')'
             FROM account_changes p LEFT JOIN local_accounts a ON a.person_id = p.person_id
             WHERE NOT EXISTS (SELECT 1 FROM {restored} r WHERE r.person_id = p.person_id AND r.number = p.number AND r.at = p.at)
@@ -81,6 +95,8 @@ internal static partial class LostChanges
         new("new requests", "approval_requests", "These requests are lost. Ask their requesters to create the pending ones again:", """
             SELECT id || ' (' || status || ', ' || requester || ')' FROM approval_requests WHERE id NOT IN (SELECT id FROM {restored})
             """),
+        new("request events", "approval_audit_log", "The backup lacks these events of its requests:",
+            $"SELECT p.approval_id || ' (' || group_concat(DISTINCT p.type) || ')' {LostEvents} GROUP BY p.approval_id"),
     ];
 
     /// <summary>Reads as much as the previous database allows, because damage is the usual reason for a restore.</summary>
@@ -144,11 +160,8 @@ internal static partial class LostChanges
         connection.ExecuteScalar<bool>($"SELECT count(*) FROM {schema}.sqlite_master WHERE name = @table", new { table });
 
     /// <summary>Lists the requests that the restored database has, but without an event of one of these types.</summary>
-    private static Comparison Events(string subject, string types, string action) => new(subject, "approval_audit_log", action, $$"""
-        SELECT p.approval_id FROM approval_audit_log p
-        WHERE p.type IN ({{types}}) AND p.approval_id IN (SELECT id FROM restored.approval_requests)
-          AND NOT EXISTS (SELECT 1 FROM {restored} r WHERE r.approval_id = p.approval_id AND r.version = p.version AND r.hash = p.hash)
-        """);
+    private static Comparison Events(string subject, string types, string action) =>
+        new(subject, "approval_audit_log", action, $"SELECT p.approval_id {LostEvents} AND p.type IN ({types})");
 
     /// <param name="Sql">Reads the previous database. <c>{restored}</c> stands for <paramref name="Table"/> in the restored one.</param>
     private sealed record Comparison(string Subject, string Table, string Instruction, string Sql);

@@ -87,6 +87,27 @@ public sealed class IncompleteRestoreTests : IDisposable
         (await LocalSite.SignInAsync(browser, "eve@example.com", LocalSite.Password)).Status.ShouldBe(303);
     }
 
+    [MatrixTheory]
+    [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
+    public async Task Lost_freeze_is_reported(string provider)
+    {
+        using var lines = new CollectingLog(LogLevel.Information);
+        await using var server = new RestoredSite(provider) { Log = lines };
+        await server.StartAsync();
+        await server.BackUpAsync();
+        var freeze = await SendAsync(server, Root, HttpMethod.Post, "/api/freezes", new { reason = "Incident" });
+        var entry = $"freeze.started freeze:{freeze.GetProperty("id")}";
+
+        var output = await server.RestoreAsync(carriesOver: false);
+
+        output.ShouldContain("Any change since the backup may be undone, such as a freeze");
+        output.ShouldContain("check every 'Administration log entry'");
+        string.Join('\n', lines.Lines.Select(line => line.Text)).ShouldMatch($@"Administration log entry \d+: {entry}");
+        // With --none, there is no previous database to compare.
+        if (provider == "sqlite")
+            output.ShouldMatch($"{entry} .*Incident");
+    }
+
     [Fact]
     public async Task Approved_administration_request_cannot_be_applied()
     {

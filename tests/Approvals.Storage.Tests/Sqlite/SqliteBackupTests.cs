@@ -227,7 +227,24 @@ public sealed class SqliteBackupTests : IAsyncLifetime
         [
             id, "old-key (deploy)", "user:ann", "user:ann (deactivated)", "user:scim", "user:scim in group:ops", "user:ann",
             "refunds (deleted)", id, "user:erased-profile", "user:erased-account", id, id, id, id, $"{id} (was rejected)", "new-signer",
-            "new-key (ci)",
+            "new-key (ci)", $"{id} ({string.Join(',', events)})",
+        ]);
+    }
+
+    [Fact]
+    public async Task Incomplete_restore_lists_kinds_of_changes_that_it_does_not_know()
+    {
+        await InsertAsync("admin_log", "type, hash", "'gate.opened', 'a'");
+        WriteBackup();
+        await InsertAsync("admin_log", "type, hash, subject, payload", """'gate.closed', 'b', 'gate:north', '{"after":{"days":2}}'""");
+        await InsertAsync("admin_log", "type, hash, payload", """'gate.erased', 'c', '{"after":null}'""");
+        await InsertAsync("approval_audit_log", "approval_id, version, type", $"'{first}', 10, 'vetoed'");
+
+        var redo = (await RestoreAsync(Backup, carriesOver: false)).Redo!;
+
+        redo.Tasks.SelectMany(task => task.Items).ShouldBe(
+        [
+            """1970-01-01T00:00:00.007Z gate.closed gate:north {"days":2}""", "1970-01-01T00:00:00.007Z gate.erased", $"{first} (vetoed)",
         ]);
     }
 

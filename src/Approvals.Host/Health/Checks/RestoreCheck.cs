@@ -16,6 +16,6 @@ internal sealed class RestoreCheck() : ServerCheck("restore", "Lost changes", "r
             return CheckResult.Ok("no restore is waiting for a carry-over");
         return CheckResult.Failing(string.Create(
             CultureInfo.InvariantCulture,
-            $"the database lost changes before {at:yyyy-MM-dd HH:mm} UTC, so revoked keys and deactivated accounts may work again"));
+            $"the database lost changes before {at:yyyy-MM-dd HH:mm} UTC, so any restriction, such as a freeze, may be undone"));
     }
 }

@@ -65,7 +65,9 @@ internal static class CarryOverCommand
         {
             yield return "The restore is incomplete. Earlier approvals, allowances, sessions and invitation links have expired.";
             yield return "Earlier pending requests show a notice, and are never approved by their timeout.";
-            yield return "Repeat key revocations, deactivations and erasures from the server's log. See the backup guide.";
+            yield return "Any change since the backup may be undone, such as a freeze, a key revocation or an erasure.";
+            yield return "Before you let clients in, check every 'Administration log entry' and 'Restriction on request' "
+                + "in the server's log since the backup. See the backup guide.";
         }
 
         foreach (var line in lost?.Lines(isListSaved ? ItemsPerTask : int.MaxValue) ?? [])
