@@ -14,6 +14,9 @@ public sealed class DatabaseClock(TimeProvider time)
     /// <summary>Readings have whole milliseconds, rounded down.</summary>
     private static readonly TimeSpan Rounding = TimeSpan.FromMilliseconds(1);
 
+    /// <summary>An event that is further ahead of the estimate was recorded before the database's clock was set back.</summary>
+    private static readonly TimeSpan MaxLag = TimeSpan.FromSeconds(10);
+
     private sealed record Reading(DateTimeOffset At, long Timestamp);
 
     private Reading? reading;
@@ -75,7 +78,8 @@ public sealed class DatabaseClock(TimeProvider time)
 
         // The estimate can lag behind a release, which would then seem to be held again.
         var now = RequireNow();
-        return now > approval.UpdatedAt ? now : approval.UpdatedAt;
+        var isLagging = now < approval.UpdatedAt && approval.UpdatedAt - now <= MaxLag;
+        return isLagging ? approval.UpdatedAt : now;
     }
 
     private void Compare(DateTimeOffset databaseTime, long askedAt, TimeSpan slack)
