@@ -171,8 +171,9 @@ public sealed class PasskeyAccountTests
         await Of(Bob).Store.UseAsync("kept", 9, default);
         (await server.Site.JoinAsync(Carl, password: OtherPassword)).Dispose();
 
-        await server.RestoreAsync();
+        var output = await server.RestoreAsync();
 
+        output.ShouldNotMatch(@"passkey\.(added|removed)");
         (await Of(Ann).TryPasswordAsync(Password)).ShouldBe(401);
         (await Of(Ann).IdsAsync()).ShouldBe(["key1"]);
         (await Of(Bob).IdsAsync()).ShouldBe(["kept", "key2"]);
