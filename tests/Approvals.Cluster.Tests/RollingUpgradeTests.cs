@@ -22,20 +22,28 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
     [InlineData("0.2.0")]
     [InlineData("0.3.0")]
     [InlineData("0.4.0")]
-    public async Task Upgrade_under_load_loses_nothing_and_revocations_cross_versions(string version)
+    public Task Upgrade_under_load_loses_nothing_and_revocations_cross_versions(string version) =>
+        ReplaceNodesAsync(version, HostProcess.CurrentAssembly);
+
+    [Fact]
+    public Task Upgrade_and_rollback_under_load_lose_nothing() =>
+        ReplaceNodesAsync("0.4.0", HostProcess.CurrentAssembly, ReleasedServer.Of("0.4.0"));
+
+    /// <summary>Starts a release, and then moves all nodes to each of the assemblies in turn.</summary>
+    private async Task ReplaceNodesAsync(string version, params string[] assemblies)
     {
         await using var cluster = await TestCluster.StartReleasedAsync(3, ReleasedServer.Of(version));
         using var recorder = new Recorder(cluster.HistoryFile);
         var clients = new LoadClients(recorder, cluster.ChooseEndpoint, clients: 8, Rounds.Seed(), deadlineClients: 1, hasOlderNodes: true);
         await WorkAsync(cluster, recorder);
-        foreach (var node in cluster.Nodes)
+        foreach (var (assembly, node) in assemblies.SelectMany(next => cluster.Nodes.Select(member => (next, member))))
         {
             (await node.Host.StopAsync()).ShouldBe(0, node.Host.Output);
-            node.Host.Assembly = HostProcess.CurrentAssembly;
+            node.Host.Assembly = assembly;
             await node.Host.StartAsync();
             await WorkAsync(cluster, recorder);
-            await RevokeAsync(cluster, at: cluster.Nodes[0], $"first-{node.Number}");
-            await RevokeAsync(cluster, at: cluster.Nodes[^1], $"last-{node.Number}");
+            await RevokeAsync(cluster, at: cluster.Nodes[0], $"first-{node.Number}-{node.Host.Starts}");
+            await RevokeAsync(cluster, at: cluster.Nodes[^1], $"last-{node.Number}-{node.Host.Starts}");
         }
 
         await clients.StopAsync();
@@ -44,7 +52,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         output.WriteLine($"{history.Operations.Count} operations ({recorder.Count(End.Ok)} acknowledged, {recorder.Count(End.Fail)} refused, {recorder.Count(End.Unknown)} without "
             + $"an answer), {content.Approvals.Count} approvals, {clients.Waiters.NotifiedCount} waiters notified");
         Checker.Check(new CheckedRun(history, content, DeadlineBounds.Generous) { HasOlderNodes = true }).ShouldBeEmpty();
-        cluster.Nodes.ShouldAllBe(node => node.Host.Starts == 2, "no node had to restart a second time");
+        cluster.Nodes.ShouldAllBe(node => node.Host.Starts == assemblies.Length + 1, "nodes restart only when they are replaced");
     }
 
     /// <summary>Waits until the nodes form one cluster, and then for more acknowledged writes.</summary>

@@ -18,7 +18,7 @@ public sealed class RestoreTests
     private static readonly object Reason = new { reason = "No." };
 
     public static IEnumerable<object[]> ReleasedFormats =>
-        from format in Enumerable.Range(1, 5) from provider in (string[])["sqlite", "postgres"] select new object[] { format, provider };
+        from format in Enumerable.Range(1, 6) from provider in (string[])["sqlite", "postgres"] select new object[] { format, provider };
 
     [MatrixTheory]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
