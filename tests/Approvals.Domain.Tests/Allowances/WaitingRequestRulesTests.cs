@@ -1,9 +1,11 @@
 using Approvals.Domain.Allowances;
+using Approvals.Domain.Holds;
 using Approvals.Domain.Json;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Tests.Holds;
 
 namespace Approvals.Domain.Tests.Allowances;
 
@@ -83,6 +85,16 @@ public sealed class WaitingRequestRulesTests
         var granting = Granting() with { RequesterPerson = PersonId };
         Apply(granting, Waiting() with { RequesterPerson = PersonId }).ShouldNotBeNull();
         Apply(granting, Waiting() with { RequesterPerson = WaitingId }).ShouldBeNull();
+    }
+
+    [Fact]
+    public void Allowance_only_makes_a_waiting_request_ready_during_a_freeze()
+    {
+        var frozen = Waiting().Under(new FreezeSet(1, [HoldSteps.Incident]));
+
+        var after = Apply(Granting(), frozen).ShouldNotBeNull().Decision.After.ShouldBeOfType<Approval.Pending>();
+
+        after.Ready.ShouldNotBeNull().Grounds.Cause.ShouldBe(Cause.Allowance);
     }
 
     private static Approval.Decided Granting(params PastStep[] later) => Given([Done(Create(Request, by: Ci)), Done(Approve(Ann) with { Allowance = Grant }), .. later]).Decision();

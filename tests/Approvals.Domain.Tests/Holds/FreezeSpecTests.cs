@@ -34,6 +34,27 @@ public sealed class FreezeSpecTests
         InvalidFieldOf(Valid with { Policies = ["deploy"], Except = ["expenses"] }).ShouldBe("except");
     }
 
+    [Fact]
+    public void Planned_start_and_exceptions_are_kept()
+    {
+        var spec = Valid with { From = "2026-01-31T10:30:00Z", Except = ["hotfix", "hotfix"] };
+
+        var freeze = spec.Read(Id, Operator.Self, Start, new ValidationErrors()).ShouldNotBeNull();
+
+        (freeze.Reason, freeze.From).ShouldBe(("Incident", Start.AddHours(1)));
+        freeze.Except.ShouldBe(["hotfix"]);
+    }
+
+    [Fact]
+    public void Reason_and_policies_are_limited()
+    {
+        List<string?> most = [.. Enumerable.Repeat("deploy", 200)];
+
+        (Valid with { Policies = most, Except = [] }).Read(Id, Operator.Self, Start, new ValidationErrors()).ShouldNotBeNull();
+        InvalidFieldOf(Valid with { Policies = [.. most, "expenses"] }).ShouldBe("policies");
+        InvalidFieldOf(Valid with { Reason = new string('x', FreezeSpec.MaxReason + 1) }).ShouldBe("reason");
+    }
+
     private static string InvalidFieldOf(FreezeSpec spec)
     {
         var errors = new ValidationErrors();
