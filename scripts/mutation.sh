@@ -1,32 +1,47 @@
 #!/usr/bin/env bash
-# Runs the mutation tests of Approvals.Domain, and fails if the score is below the threshold in stryker-config.json.
-#   scripts/mutation.sh         a random fifth of the source files; APPROVALS_SEED repeats a selection
-#   scripts/mutation.sh N       one file in N
-#   scripts/mutation.sh --all   every file
+# Runs the mutation tests of Approvals.Domain. See docs/adr/0016-mutation-score.md.
+#   scripts/mutation.sh           the deciding rules; fails below the threshold in stryker-config.json
+#   scripts/mutation.sh PATH...   these files or folders of src/Approvals.Domain, with the same threshold
+#   scripts/mutation.sh --all     every file; only reports the score
+# APPROVALS_MUTATION_JOBS sets the number of test processes. The default is one per core.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1
 
-# sample SEED N: prints every Nth source file, in an order that depends on the seed.
-sample() {
-  local file
-  git -C src/Approvals.Domain ls-files '*.cs' | while read -r file; do echo "$(sha256sum <<<"$1 $file") $file"; done \
-    | sort | awk -v step="$2" 'NR % step == 0 { print $NF }'
+deciding_rules=(
+  # The path from a command to a decision
+  Approval.cs ApprovalRules.cs CompletionRules.cs Creation/CreateRules.cs Decider.cs DecisionContext.cs Evolver.cs WaitingRequestRules.cs
+  # Votes, and who may cast them
+  Delegations Guard.cs Participants Voting/VoteRules.cs
+  # Quorums and stages, together with Participants
+  Policy/Assignment.cs Policy/Rule.cs Policy/RuleMatcher.cs Policy/Stage.cs Stages
+  # Timeouts
+  Silence Timers
+  # Freezes and start times
+  Holds Redeeming/RedemptionRules.cs
+)
+
+options=(--concurrency "${APPROVALS_MUTATION_JOBS:-$(nproc)}")
+
+# Stryker accepts a pattern that matches nothing, so a renamed file would drop out unnoticed.
+select_paths() {
+  local path file files
+  for path in "$@"; do
+    files=$(cd src/Approvals.Domain && find "$path" -name '*.cs') || files=
+    [ -n "$files" ] || { echo "There is no source file at src/Approvals.Domain/$path." >&2; exit 2; }
+    for file in $files; do options+=(--mutate "**/Approvals.Domain/${file#./}"); done
+  done
 }
 
-selection=()
 case "$*" in
-  "" | [1-9] | [1-9][0-9])
-    seed=${APPROVALS_SEED:-$RANDOM}
-    echo "Mutating one file in ${1:-5}, with APPROVALS_SEED=$seed"
-    for file in $(sample "$seed" "${1:-5}"); do selection+=(--mutate "**/Approvals.Domain/$file"); done
-    ;;
-  --all) ;;
-  *) sed -n '3,5s/^# *//p' scripts/mutation.sh >&2; exit 2 ;;
+  "") select_paths "${deciding_rules[@]}" ;;
+  --all) options+=(--break-at 0) ;;
+  -*) sed -n '3,6s/^# *//p' scripts/mutation.sh >&2; exit 2 ;;
+  *) select_paths "$@" ;;
 esac
 
 dotnet tool restore
 cd tests/Approvals.Domain.Tests
 export RunAnalyzers=false
 # Every mutant must face the same test cases.
-APPROVALS_SEED=1 APPROVALS_ROUNDS=1 exec dotnet stryker --concurrency "$(nproc)" "${selection[@]}"
+APPROVALS_SEED=1 APPROVALS_ROUNDS=1 exec dotnet stryker "${options[@]}"
