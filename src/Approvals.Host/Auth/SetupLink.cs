@@ -16,20 +16,23 @@ namespace Approvals.Host.Auth;
 public sealed class SetupLink(
     ServiceSettings settings, TextWriter output, Invitations invitations, Readiness readiness, IServer server,
     IHostApplicationLifetime lifetime, IConfiguration configuration, BackgroundLoop loop, TimeProvider time)
-    : BackgroundService, IHostedLifecycleService
+    : BackgroundService
 {
     private readonly TaskCompletionSource done = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Completes when the link has been printed, or when it is known that there is none.</summary>
     public Task WhenDone => done.Task;
 
-    public async Task StartingAsync(CancellationToken cancellationToken)
+    /// <summary>Prints the link if the server's address is already known. The database must have its schema.</summary>
+    public async Task TryPrintAsync(CancellationToken cancellationToken)
     {
+        if (WhenDone.IsCompleted)
+            return;
         if (!settings.Auth.LocalAccounts)
         {
             done.SetResult();
         }
-        else if (readiness.SchemaPrepared && ServerUrl.Of(settings.PublicUrl, ConfiguredAddresses()) is { } url)
+        else if (ServerUrl.Of(settings.PublicUrl, ConfiguredAddresses()) is { } url)
         {
             try
             {
@@ -42,19 +45,13 @@ public sealed class SetupLink(
         }
     }
 
-    public Task StartedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-    public Task StoppingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-    public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        if (WhenDone.IsCompleted)
-            return;
         var started = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         await using var registration = lifetime.ApplicationStarted.Register(started.SetResult);
         await Task.WhenAll(started.Task, readiness.WhenSchemaPrepared).WaitAsync(stoppingToken);
+        if (WhenDone.IsCompleted)
+            return;
         var url = ServerUrl.Of(settings.PublicUrl, server.Features.Get<IServerAddressesFeature>()?.Addresses ?? []) ?? ServerUrl.Fallback;
         await loop.RunAsync(nameof(SetupLink), token => PrintAsync(url, token), stoppingToken);
     }
