@@ -16,6 +16,7 @@ public sealed class SupersededPlanTests
           '{"context":{"log":"\u0000"}' || CASE WHEN i % 2 = 0 THEN ',"concurrency":"' || i % 10 || '"' ELSE '' END || '}', 1, 0, 0,
           CASE WHEN i % 100 = 0 THEN 'pending' ELSE 'approved' END, now(), CASE WHEN i % 100 <> 0 THEN now() END, '{}', ''
         FROM generate_series(1, 20000) i;
+        INSERT INTO collected_decisions (approval_id) SELECT id FROM approval_requests;
         ANALYZE;
         """;
 
@@ -31,7 +32,8 @@ public sealed class SupersededPlanTests
         var plan = string.Join('\n', await connection.QueryAsync<string>("EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF) " + SupersededRequests.Sql(SqlDialect.Postgres), Newest));
 
         plan.Split("approval_requests_concurrency").Length.ShouldBe(4, plan);
-        plan.ShouldNotContain("Seq Scan on approval_requests");
+        // An installation has only a few freezes. Every other table grows with the requests.
+        plan.ShouldNotMatch("Seq Scan on (?!freezes )");
         plan.ShouldNotContain("Rows Removed");
     }
 
