@@ -92,14 +92,14 @@ public sealed class FreezeService(
     /// <summary>The held requests that can start after this one if it is exempted. The result is only for operators.</summary>
     public async Task<IReadOnlyList<Approval>> OvertakenByAsync(Approval hotfix, CancellationToken cancellationToken)
     {
-        var older = new List<Approval>();
+        var overtaken = new List<Approval>();
         foreach (var freeze in hotfix.Freezes?.Covering(hotfix, clock.RequireNow()) ?? [])
         {
             var lifted = await ready.ReleasedByAsync(freeze.Id, MaxPreviewItems, cancellationToken);
-            older.AddRange(lifted.Items.Where(item => Overtakes(hotfix, item)));
+            overtaken.AddRange(lifted.Items.Where(item => Overtakes(hotfix, item)));
         }
 
-        return older;
+        return overtaken;
     }
 
     private static bool Overtakes(Approval hotfix, Approval held) =>
