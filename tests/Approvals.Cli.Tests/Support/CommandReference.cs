@@ -9,7 +9,7 @@ internal static partial class CommandReference
 {
     public static string GlobalOptions(RootCommand root) => Table("Option", root.Options.Where(option => option.Recursive && option.Name != "--help").Select(RowOf));
 
-    /// <summary>Lists each command with the names of its options. <c>--help</c> describes them.</summary>
+    /// <summary>Lists each command with its arguments and options, as <c>--help</c> describes them.</summary>
     public static string Commands(RootCommand root) => string.Concat(root.Subcommands.SelectMany(command => ItemsOf(command, "")));
 
     private static IEnumerable<string> ItemsOf(Command command, string parent)
@@ -18,18 +18,32 @@ internal static partial class CommandReference
         var symbols = command.Options.Concat<Symbol>(command.Arguments).Append(command);
         symbols.ShouldAllBe(symbol => !string.IsNullOrWhiteSpace(symbol.Description), $"something in {path} has no description");
         var usage = string.Join(' ', command.Arguments.Select(UsageOf).Prepend(path));
-        var names = string.Join(", ", command.Options.Select(option => $"`{option.Name}`"));
-        var options = names.Length == 0 ? "" : $" Options: {names}.";
+        var details = string.Concat(command.Arguments.Select(ItemOf).Concat(command.Options.Select(ItemOf)));
         var items = command.Subcommands.SelectMany(child => ItemsOf(child, path));
-        return command.Action is null ? items : items.Prepend($"- `{usage}`: {DescriptionOf(command)}{options}\n");
+        return command.Action is null ? items : items.Prepend($"- `{usage}`: {DescriptionOf(command)}\n{details}");
     }
 
     private static string UsageOf(Argument argument) => argument.Arity.MinimumNumberOfValues == 0 || argument.HasDefaultValue ? $"[{argument.Name}]" : argument.Name;
 
-    private static string RowOf(Option option)
+    private static string ItemOf(Argument argument)
+    {
+        var defaultValue = argument.HasDefaultValue ? $" Default: `{argument.GetDefaultValue()}`." : "";
+        return $"  - `{argument.Name}`: {DescriptionOf(argument)}{defaultValue}\n";
+    }
+
+    private static string ItemOf(Option option) => $"  - {NamesOf(option)}: {HelpOf(option)}\n";
+
+    private static string RowOf(Option option) => Row(NamesOf(option), HelpOf(option));
+
+    private static string NamesOf(Option option)
+    {
+        var value = option.ValueType == typeof(bool) ? "" : $" {option.HelpName ?? "VALUE"}";
+        return string.Join(", ", option.Aliases.Prepend(option.Name).Select(name => $"`{name}{value}`"));
+    }
+
+    private static string HelpOf(Option option)
     {
         var isFlag = option.ValueType == typeof(bool);
-        var names = option.Aliases.Prepend(option.Name).Select(name => isFlag ? $"`{name}`" : $"`{name} {option.HelpName}`");
         var description = DescriptionOf(option);
         var values = isFlag ? [] : option.GetCompletions(CompletionContext.Empty).Select(item => item.Label).ToList();
         if (!values.TrueForAll(value => description.Contains(value, StringComparison.Ordinal)))
@@ -38,7 +52,7 @@ internal static partial class CommandReference
             description += " Required.";
         if (!isFlag && option.HasDefaultValue)
             description += $" Default: `{option.GetDefaultValue()}`.";
-        return Row(string.Join(", ", names), description);
+        return description;
     }
 
     private static string DescriptionOf(Symbol symbol)
