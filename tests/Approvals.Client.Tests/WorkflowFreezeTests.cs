@@ -16,6 +16,7 @@ public sealed class WorkflowFreezeTests(ServiceProcess service) : IDisposable, I
     private readonly ConcurrentQueue<string> lines = new();
     private readonly ConcurrentQueue<string> started = new();
     private readonly HttpClient root = new() { BaseAddress = service.Address };
+    private string files = "as approved";
 
     public void Dispose()
     {
@@ -31,13 +32,40 @@ public sealed class WorkflowFreezeTests(ServiceProcess service) : IDisposable, I
     [InlineData(false, "revoke")]
     public async Task Later_job_or_retry_waits_under_the_same_approval(bool isRetry, string action)
     {
+        var (running, id) = await RunUntilHeldAsync(isRetry);
+
+        await SendAsync(HttpMethod.Post, $"api/approvals/{id}/{action}", """{"reason":"Hotfix"}""");
+
+        (await running).Jobs["second"].Status.ShouldBe(action == "exempt" ? JobStatus.Succeeded : JobStatus.Skipped);
+    }
+
+    [Fact]
+    public async Task File_that_changes_while_a_later_job_waits_needs_a_new_approval()
+    {
+        var (running, id) = await RunUntilHeldAsync(isRetry: false);
+
+        files = "edited during the freeze";
+        await SendAsync(HttpMethod.Post, $"api/approvals/{id}/exempt", """{"reason":"Hotfix"}""");
+        await service.ClientOf("ann", "approver").RejectAsync(await FindPendingAsync(), new("The script has changed."));
+
+        (await running).Succeeded.ShouldBeFalse();
+        started.ShouldBe(["first"]);
+    }
+
+    private async Task<Guid> FindPendingAsync()
+    {
+        var ann = service.ClientOf("ann", "approver");
+        await Eventually.Async(async () => await ann.PendingAsync(new() { WorkflowId = name }).AnyAsync());
+        return (await ann.PendingAsync(new() { WorkflowId = name }).SingleAsync()).Id;
+    }
+
+    private async Task<(Task<WorkflowResult> Running, Guid Id)> RunUntilHeldAsync(bool isRetry)
+    {
         root.DefaultRequestHeaders.Authorization = new("Bearer", ServiceProcess.TokenOf("root", "operator"));
         await SendAsync(HttpMethod.Put, $"api/policies/{name}", $$"""{"requesters":["user:{{name}}"],"approvers":["user:ann"]}""");
         var running = RunAsync(fails: isRetry);
-        var ann = service.ClientOf("ann", "approver");
-        await Eventually.Async(async () => await ann.PendingAsync(new() { WorkflowId = name }).AnyAsync());
-        var id = (await ann.PendingAsync(new() { WorkflowId = name }).SingleAsync()).Id;
-        await ann.ApproveAsync(id);
+        var id = await FindPendingAsync();
+        await service.ClientOf("ann", "approver").ApproveAsync(id);
         if (isRetry)
         {
             (await running).Succeeded.ShouldBeFalse();
@@ -47,9 +75,7 @@ public sealed class WorkflowFreezeTests(ServiceProcess service) : IDisposable, I
         var held = $"approval {id}: The request has its approvals. On hold for a freeze: Incident";
         await Eventually.Async(() => Task.FromResult(lines.Contains(held, StringComparer.Ordinal)));
         started.ShouldBe(["first"]);
-        await SendAsync(HttpMethod.Post, $"api/approvals/{id}/{action}", """{"reason":"Hotfix"}""");
-
-        (await running).Jobs["second"].Status.ShouldBe(action == "exempt" ? JobStatus.Succeeded : JobStatus.Skipped);
+        return (running, id);
     }
 
     private Task<WorkflowResult> RunAsync(bool fails)
@@ -69,13 +95,19 @@ public sealed class WorkflowFreezeTests(ServiceProcess service) : IDisposable, I
         response.IsSuccessStatusCode.ShouldBeTrue(await response.Content.ReadAsStringAsync());
     }
 
-    private sealed class Step(WorkflowFreezeTests test, bool fails) : IJobHandler
+    private sealed class Step(WorkflowFreezeTests test, bool fails) : IJobHandler, IFileJobHandler
     {
+        public string? Describe(Job job) => "./deploy.sh";
+
+        public string DigestOfFiles(Job job) => test.files;
+
         public async Task<JobResult> RunAsync(JobRun run, CancellationToken cancellationToken)
         {
             if (test.started.IsEmpty)
                 await test.SendAsync(HttpMethod.Post, "api/freezes", $$"""{"reason":"Incident","policies":["{{test.name}}"]}""");
             test.started.Enqueue(run.Job.Id);
+            if (!fails)
+                test.files = "changed by a job";
             return fails ? JobResult.Failure("The deployment failed.") : JobResult.Success();
         }
     }

@@ -59,7 +59,7 @@ internal sealed class RequiredApprovals(
                 return await FailAsync(final.Approval, final.Failure).ConfigureAwait(false);
 
             var lapsed = invalid.FindAll(lapse => !lapse.IsFrozen);
-            if (lapsed.Count == 0 && await checks.WaitForStartAsync(invalid[0]).ConfigureAwait(false) is { } failure)
+            if (lapsed.Count == 0 && await WaitForLiftAsync(invalid[0], approvals).ConfigureAwait(false) is { } failure)
                 return await FailAsync(invalid[0].Approval, failure).ConfigureAwait(false);
             if (lapsed.Count > 0 && renewals++ == MaxRenewals)
                 return await FailAsync(lapsed[0].Approval, TooManyRenewals(job, lapsed[0])).ConfigureAwait(false);
@@ -69,6 +69,18 @@ internal sealed class RequiredApprovals(
                 subjects.Forget(approval.Job);
             runs.Renew(lapsed, askAgain);
         }
+    }
+
+    /// <summary>Earlier jobs may have changed the files of a used approval, so only a change during the wait counts.</summary>
+    /// <returns>Null unless the wait failed.</returns>
+    private async Task<JobResult?> WaitForLiftAsync(ApprovalLapse frozen, List<GrantedApproval> approvals)
+    {
+        var before = approvals.ConvertAll(approval => (approval.Job, subjects.CommandsOf(approval.Job).Hash));
+        if (await checks.WaitForStartAsync(frozen).ConfigureAwait(false) is { } failure)
+            return failure;
+        foreach (var (job, _) in before.Where(earlier => subjects.CommandsOf(earlier.Job).Hash != earlier.Hash))
+            subjects.Forget(job);
+        return null;
     }
 
     private static JobResult TooManyRenewals(Job job, ApprovalLapse lapse)
