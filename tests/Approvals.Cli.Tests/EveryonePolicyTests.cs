@@ -38,6 +38,19 @@ public sealed class EveryonePolicyTests(RealService service) : IClassFixture<Rea
         run.Exit.ShouldNotBe(0);
         run.Error.ShouldContain("You cannot run this under policy petty-cash");
         (await Run.Async(service, person, ["request", "--title", "Taxi", "--wait", .. expense])).Exit.ShouldBe(0);
+
+        var file = Path.Combine(Directory.CreateTempSubdirectory().FullName, "deploy.yaml");
+        await File.WriteAllTextAsync(file, """
+            id: deploy
+            jobs:
+              - {id: gate, type: approval, config: {title: Taxi, policy: petty-cash, context: {amount: 1}}}
+              - {id: deploy, type: sh, dependencies: [gate], config: {run: echo deployed}}
+            """);
+        var workflow = await Run.Async(service, person, ["workflow", "run", file]);
+        Directory.Delete(Path.GetDirectoryName(file)!, recursive: true);
+
+        workflow.Exit.ShouldNotBe(0);
+        workflow.Error.ShouldContain("You cannot run this under policy petty-cash");
     }
 
     private async Task ApplyAsync(string policy)

@@ -9,6 +9,9 @@ internal static class OpenPolicyLimit
     public const string Explanation = "Another policy lists you as a requester, so an open policy accepts your commands and tool calls "
         + "only if it has no form and always needs another person's vote.";
 
+    /// <summary>A workflow lists its commands under this heading of the description, because the context belongs to its author.</summary>
+    private const string WorkflowCommands = "This approval runs:";
+
     /// <summary>The context members in which the CLI, hooks, the MCP proxy and the client libraries send what they will run.</summary>
     private static readonly string[] Actions = ["command", "toolCall", "toolCalls", "callWithAnswers"];
 
@@ -20,6 +23,8 @@ internal static class OpenPolicyLimit
         };
         if (needsReview && policy.Document.Form is null or [])
             return true;
+        if (request.Description?.Contains(WorkflowCommands, StringComparison.Ordinal) == true)
+            return false;
         var context = request.Context.Parse();
         return !Array.Exists(Actions, name => context.Member(name).IsContainer());
     }
