@@ -12,7 +12,7 @@ using Approvals.Domain.Requests;
 
 namespace Approvals.Channels.Tests.Templates;
 
-/// <summary>Who is notified of a hold, and what the messages say.</summary>
+/// <summary>The recipients and the text of messages about a hold.</summary>
 public sealed class HoldMessageTests
 {
     private const string Requester = "user:ci@example.com";

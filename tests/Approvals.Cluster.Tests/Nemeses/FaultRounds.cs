@@ -105,7 +105,8 @@ internal sealed class FaultRounds(TestCluster cluster, Recorder recorder, FaultT
             var (from, written) = (recorder.Now, recorder.Written);
             try
             {
-                await Eventually.Async(() => recorder.Written >= written + RecoveryWrites, DeadlineBounds.OfStorm.Recovery, $"nothing goes on after {after}");
+                await Eventually.Async(
+                    () => recorder.Written >= written + RecoveryWrites, DeadlineBounds.OfStorm.Recovery, $"no progress after {after}");
                 return TimeSpan.FromMicroseconds(recorder.Now - from);
             }
             catch (TimeoutException) when (halt != halted)
