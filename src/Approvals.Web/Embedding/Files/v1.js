@@ -279,6 +279,7 @@
     // The first press of a button shows a question. Only the second press decides.
     ask(verdict) {
       if (verdict === "approve" && !this.place.querySelector("form").reportValidity()) return;
+      this.promised = this.hold();
       for (const part of this.place.querySelectorAll("[data-step]")) part.hidden = part.dataset.step !== verdict;
       this.place.querySelector(`[data-step="${verdict}"] [data-first]`)?.focus();
     }
@@ -299,12 +300,14 @@
       return Object.fromEntries(values);
     }
 
-    // Lifting a freeze is not an event of the request, so an open card can promise a hold that has ended.
+    hold() { return this.place.querySelector("[data-hold]")?.textContent; }
+
+    // Compares with the hold at the first press, because an open card can miss a lift or be redrawn unnoticed.
     async hasHoldChanged() {
-      const hold = () => this.place.querySelector("[data-hold]")?.textContent;
-      const shown = hold();
-      if (shown) await this.refresh(true);
-      return hold() !== shown;
+      const promised = this.promised ?? this.hold();
+      if (promised) await this.refresh(true);
+      this.promised = this.hold();
+      return this.promised !== promised;
     }
 
     async decide(verdict) {
