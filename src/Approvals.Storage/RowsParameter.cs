@@ -50,7 +50,13 @@ internal sealed class RowsParameter<T>(IEnumerable<T> rows) : SqlMapper.ICustomQ
             : column.PropertyType == typeof(DateTimeOffset) ? Cells(value => ((DateTimeOffset)value!).UtcDateTime)
             : Cells(TextOf);
 
-        NpgsqlParameter<TCell[]> Cells<TCell>(Func<object?, TCell> convert) => new(name, [.. all.Select(row => convert(column.Get!(row)))]);
+        NpgsqlParameter<TCell[]> Cells<TCell>(Func<object?, TCell> convert)
+        {
+            var cells = new TCell[all.Count];
+            for (var row = 0; row < cells.Length; row++)
+                cells[row] = convert(column.Get!(all[row]));
+            return new(name, cells);
+        }
     }
 
     private static string? TextOf(object? value) => value switch
