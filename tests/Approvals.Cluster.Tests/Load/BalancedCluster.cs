@@ -18,7 +18,7 @@ public class BalancedCluster : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        // The default drain delay lets the load balancer notice that a node leaves, even if its health check takes the whole timeout of two seconds.
+        // The default drain delay lets the load balancer notice that a node leaves.
         Cluster = await TestCluster.StartAsync(2, namespaces: false, [("Cluster__DrainDelay", "5s"), .. await SettingsAsync()]);
         Balancer = await Balancer.StartAsync(Cluster.Nodes);
         // At first shards move, and the JIT compilers of the nodes use both CPUs.
