@@ -40,6 +40,16 @@ public sealed class HoldMessageTests
     }
 
     [Fact]
+    public void Next_approval_is_called_final_only_without_a_hold()
+    {
+        Create(Messages.Request);
+        Render(TemplatePart.EmailText, Message(NotificationKind.Requested)).ShouldContain("The next approval can be final.");
+
+        Lift();
+        Render(TemplatePart.EmailText, Message(NotificationKind.Requested)).ShouldContain("The next approval is final.");
+    }
+
+    [Fact]
     public void Automatic_approval_on_hold_notifies_the_initiator_and_the_webhook_but_no_approver()
     {
         Create(Automatic with { Initiator = Principal.User("dana"), Callback = "ci" })

@@ -27,7 +27,8 @@ internal static class ProgressLine
         if (approval is Approval.Pending { Ready: not null, Deadline: { } deadline })
             hold += $" If it's still on hold on {Time(deadline)}, it will be rejected.";
         var isRepetition = message.Template == MessageTemplates.Decided && RepeatsDecision(approval);
-        var votes = isRepetition ? null : VotesOf(approval, names);
+        var isHeld = (checkedHold ?? approval.HoldAt(message.Now)) is not null;
+        var votes = isRepetition ? null : VotesOf(approval, names, isHeld);
         return hold is null || votes is null ? hold ?? votes : $"{hold} {votes}";
 
         string Time(DateTimeOffset at) => LocalTime.Text(at, message.TimeZone);
@@ -39,7 +40,7 @@ internal static class ProgressLine
         : message.Approval.HoldAt(message.Now);
 
     /// <returns>Null for a revoked request, and for a request that was decided or became ready without an approving vote.</returns>
-    private static string? VotesOf(Approval approval, ShownNames names)
+    private static string? VotesOf(Approval approval, ShownNames names, bool isHeld)
     {
         var approvers = ApprovalsIn(approval).ToLookup(vote => vote.Stage == approval.Stage, vote => names.Text(vote.By));
         var needsVotes = approval is Approval.Pending { Ready: null };
@@ -52,7 +53,7 @@ internal static class ProgressLine
         if (approvers.Contains(false))
             sentences.Add($"{Subject(approvers[false])} approved earlier.");
         if (needsVotes)
-            sentences.AddRange(Outlook(approval, progress, names));
+            sentences.AddRange(Outlook(approval, progress, names, isHeld));
         return SafeText.Line(string.Join(' ', sentences));
     }
 
@@ -70,7 +71,7 @@ internal static class ProgressLine
         string NamesOf(IReadOnlyList<Principal> principals) => List([.. principals.Select(names.Text)]);
     }
 
-    private static IEnumerable<string> Outlook(Approval approval, QuorumProgress progress, ShownNames names)
+    private static IEnumerable<string> Outlook(Approval approval, QuorumProgress progress, ShownNames names, bool isHeld)
     {
         if (WaitingOn(progress, names) is { } waiting)
             yield return $"Waiting on {TextLimit.Cut(waiting, MaxList)}.";
@@ -80,9 +81,9 @@ internal static class ProgressLine
         var isLastStage = approval.Stage == approval.Request.Stages.Count - 1;
         if (!isLastStage || progress.Required - progress.Approved != 1)
             yield break;
-        // With several rules, the result depends on who votes.
+        // With several rules, the result depends on who votes. During a hold, a vote can still be retracted.
         var hasOneRule = progress.Needs is null && approval.OpenStage.Rules.Count == 1;
-        yield return hasOneRule ? "The next approval is final." : "The next approval can be final.";
+        yield return hasOneRule && !isHeld ? "The next approval is final." : "The next approval can be final.";
     }
 
     private static IEnumerable<Vote> ApprovalsIn(Approval approval) => approval.Votes.Where(vote => vote.Verdict == Verdict.Approve);
