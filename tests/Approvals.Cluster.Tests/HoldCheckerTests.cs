@@ -22,6 +22,7 @@ public sealed class HoldCheckerTests
         ["an exemption replaces the votes"] = (() => Asked().Freezes().Exempts().Released(), "the votes do not say so"),
         ["an earlier approval is collected"] = (() => Approved(Asked()).Freezes().Collects(), "first used the approval"),
         ["an earlier approval is redeemed"] = (() => Approved(Asked()).Freezes().Redeems("vault"), "first used the approval"),
+        ["a retry starts during a freeze"] = (() => Approved(Asked()).Collects().Freezes().IsAllowedToStart(), "allowed a start"),
         ["a collection is refused without a freeze"] = (() => Approved(Asked()).IsRefusedAsFrozen(), "which was never so"),
         ["a lift releases nothing"] = (() => Ready().Lifts(), "still not released"),
         ["a lift releases late"] = (() => Ready().Lifts().Released(Later), "still not released"),
@@ -43,6 +44,7 @@ public sealed class HoldCheckerTests
         ["a start time releases"] = () => Scheduled().Released(Later),
         ["an earlier approval is exempted"] = () => Approved(Asked()).Freezes().IsRefusedAsFrozen().Exempts().Collects(),
         ["a started action continues"] = () => Approved(Asked()).Collects().Freezes().Redeems("vault"),
+        ["a retry starts after a lift"] = () => Approved(Asked()).Collects().Freezes().Lifts().IsAllowedToStart(),
         ["another policy is frozen"] = () => Approved(Asked().Freezes(policy: "another")).Collects(),
     };
 

@@ -59,6 +59,9 @@ internal sealed record Operation
     /// <summary>The ID of the freeze in the response.</summary>
     public Guid? Freeze { get; init; }
 
+    /// <summary>True if a worker that reads this response before a job or a retry would start it.</summary>
+    public bool AllowsStart { get; init; }
+
     public bool WasAcknowledgedBefore(long time) => End == End.Ok && Completed < time;
 
     public bool Overlaps(Operation other) => Invoked < other.Completed && other.Invoked < Completed;

@@ -37,11 +37,16 @@ internal sealed class HoldClient(int number, LoadUsers users, RecordingClient cl
         var later = await CreateSeveralAsync(5);
         await Task.WhenAll(earlier.Select(ApproveAsync));
 
+        var running = await CreateAsync(null);
+        await ApproveAsync(running);
+        await CollectAsync(running);
+
         var start = StartFreezeAsync(hasEndTime ? Soon() : null);
         var races = Task.WhenAll([.. racing.Select(ApproveAsync), CollectAsync(earlier[0])]);
         var freeze = await start;
         // Other nodes can still cache the snapshot from before the freeze.
-        await Task.WhenAll([races, .. racing.Select(ReadAsync), .. later[..4].Select(ApproveAsync), .. earlier.Select(UseAsync)]);
+        var reads = racing.Append(running).Select(ReadAsync);
+        await Task.WhenAll([races, .. reads, .. later[..4].Select(ApproveAsync), .. earlier.Select(UseAsync)]);
         await Task.WhenAll(ExemptAsync(earlier[1]), ExemptAsync(later[0]), RetractAndApproveAsync(later[1]));
         await client.PauseAsync(2000, cancellationToken);
         await Task.WhenAll(racing.Concat(later).Select(ReadAsync));

@@ -25,9 +25,15 @@ internal static class RecordedAnswer
             return ended with { TokenId = Text(JsonElement.Parse(Base64Url.DecodeFromChars(token.Split('.')[1])), "jti") };
         if (status == 204 && answer.Headers.ETag is { } tag)
             return ended with { Version = int.Parse(tag.Tag.Trim('"'), CultureInfo.InvariantCulture), Seen = "pending" };
-        return Approval(body) is { } approval
-            ? ended with { Approval = approval.GetProperty("id").GetGuid(), Version = approval.GetProperty("version").GetInt32(), Seen = Text(approval, "status") }
-            : ended;
+        if (Approval(body) is not { } approval)
+            return ended;
+        return ended with
+        {
+            Approval = approval.GetProperty("id").GetGuid(),
+            Version = approval.GetProperty("version").GetInt32(),
+            Seen = Text(approval, "status"),
+            AllowsStart = Text(approval, "effectiveStatus") == "approved" && !approval.TryGetProperty("startHold", out _),
+        };
     }
 
     /// <summary>

@@ -21,6 +21,9 @@ internal static class RecordedHoldSteps
 
     public static RecordedExample Collects(this RecordedExample run) => run.AddOperation(Verb.Collect, Requester);
 
+    public static RecordedExample IsAllowedToStart(this RecordedExample run) =>
+        run.Reads().With(example => example.Change(Verb.Read, read => read with { AllowsStart = true }));
+
     public static RecordedExample IsRefusedAsFrozen(this RecordedExample run) => run.Collects()
         .With(example => example.Change(Verb.Collect, collect => collect with { End = End.Fail, Status = 409, Code = "frozen" }));
 

@@ -3,7 +3,7 @@ using static Approvals.Cluster.Tests.History.LatenessRules;
 namespace Approvals.Cluster.Tests.History.Checks;
 
 /// <summary>
-/// Nothing is approved or first used during a hold, nothing is held without one, and every ready request is released in time.
+/// Nothing is approved, first used or started during a hold, nothing is held without one, and every ready request is released in time.
 /// <see cref="EndingCheck"/> finds a second release.
 /// </summary>
 internal static class HoldCheck
@@ -37,6 +37,9 @@ internal static class HoldCheck
         var wasPending = during.Exists(operation => operation.Seen == "pending" || operation == firstVote);
         if (isRecordedDuring || (wasPending && during.Exists(operation => operation.Seen == "approved")))
             yield return $"approved during the freeze {freeze.Label}";
+
+        if (during.Find(operation => operation is { Verb: Verb.Read, AllowsStart: true }) is { } read)
+            yield return $"{read} allowed a start during the freeze {freeze.Label}";
 
         var canHaveStarted = run.On(id).Any(use => IsUse(use) && use.End != End.Fail && use.Invoked <= freeze.Acknowledged);
         if (!canHaveStarted && during.Find(use => IsUse(use) && use.End == End.Ok) is { } first)
