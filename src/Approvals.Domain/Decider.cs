@@ -32,6 +32,7 @@ public static class Decider
         var context = new DecisionContext(id, approval, now, commandId) { Evidence = evidence, Freezes = freezes ?? approval?.Freezes };
         TimerRules.ApplyDue(context);
         context.NotAfter = LatestCommitOf(context, approval);
+        var wasReady = context.Approval?.Ready is not null;
         var result = command switch
         {
             // A repeat is checked before every rule, because the command has had its effect, and later events do not undo it.
@@ -59,6 +60,9 @@ public static class Decider
             ApprovalCommand.RunDueTimers => GuardResult.Done,
             _ => throw new InvalidOperationException($"Unsupported command type: {command.GetType().Name}."),
         };
+        // A return to the approvers resumes the paused timers, and one of them can already be due.
+        if (wasReady)
+            TimerRules.ApplyDue(context);
         // The release comes last, so that an objection or cancellation that arrives before it still takes effect.
         HoldRules.Release(context);
         // A new approval must be committed before its own deadline, because otherwise people would be asked too late. The entity decides a create

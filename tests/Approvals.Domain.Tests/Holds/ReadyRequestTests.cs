@@ -4,6 +4,7 @@ using Approvals.Domain.Inbox;
 using Approvals.Domain.Receipts;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Restoring;
+using Approvals.Domain.Stages;
 using Approvals.Domain.Timers;
 using static Approvals.Domain.Tests.Holds.HoldSteps;
 
@@ -78,6 +79,19 @@ public sealed class ReadyRequestTests
             .ShouldBe([(TimerKind.Escalation, 120), (TimerKind.Reminder, 150), (TimerKind.Deadline, 160)]);
         InboxRow.Of(reopened).ShouldAllBe(row => row.Open);
         reopened.ReadyAt.ShouldBeNull();
+    }
+
+    [Fact]
+    public void Retraction_takes_an_escalation_that_was_already_due_when_the_request_became_ready()
+    {
+        var stage = StageOf(OneOf(Ann.Self, Bob.Self), OneOf(Operator.Self));
+        var request = Request(stages: [stage], escalation: [Level(10, Bob.Self), Level(20, Dora.Self)]);
+
+        var reopened = Given(During(Incident), Requested(request), Approved(Ann), Approved(Bob), Minutes(30))
+            .When(RunDueTimers()).Then(Escalated(1, EscalationTrigger.Schedule), BecameReady())
+            .When(Retract(Ann)).Then(VoteRetracted(Ann), Reopened(), Escalated(2, EscalationTrigger.Schedule)).Open();
+
+        InboxRow.Of(reopened).ShouldContain(row => row.Principal == Dora.Self.Text && row.Open);
     }
 
     [Fact]
