@@ -3,24 +3,25 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Migrations;
 
-/// <summary>The smallest rollback after which the previous release can start.</summary>
+/// <summary>The smallest rollback after which an earlier release can start.</summary>
 /// <param name="Version">The argument for <c>db migrate --to</c>.</param>
 public sealed record RollbackPlan(int Version, IReadOnlyList<DataLoss> Losses)
 {
-    public const string PreviousRelease = "0.4.0";
+    public const string PreviousRelease = "0.5.0";
 
     /// <summary>The newest migration that the previous release knows.</summary>
-    internal const int PreviousSchema = 47;
+    public const int PreviousSchema = 52;
 
-    /// <returns>Null if the previous release can start without a rollback.</returns>
-    public static Task<RollbackPlan?> ReadAsync(IServiceProvider storage, CancellationToken cancellationToken)
+    /// <param name="schema">The newest migration that the release knows.</param>
+    /// <returns>Null if the release can start without a rollback.</returns>
+    public static Task<RollbackPlan?> ReadAsync(IServiceProvider storage, int schema, CancellationToken cancellationToken)
     {
         var database = storage.GetRequiredService<SqlDatabase>();
         return database.Unlimited.ReadAsync(
             async connection =>
             {
                 var blocking = await connection.QueryAsync(
-                    $"SELECT version FROM schema_migrations WHERE compatible_from > {PreviousSchema} ORDER BY version",
+                    $"SELECT version FROM schema_migrations WHERE compatible_from > {schema} ORDER BY version",
                     null, row => row.GetInt32(0), cancellationToken);
                 if (blocking is not [var first, ..])
                     return null;
@@ -28,5 +29,12 @@ public sealed record RollbackPlan(int Version, IReadOnlyList<DataLoss> Losses)
                 return new RollbackPlan(first - 1, await DeclaredLoss.CountAsync(connection, undone, cancellationToken));
             },
             cancellationToken);
+    }
+
+    public string Instructions()
+    {
+        var losses = string.Join("; ", Losses.Select(loss => $"{loss.Data} ({loss.Count}). {loss.Effect.TrimEnd('.')}"));
+        return $"to return to it, stop all nodes and run 'db migrate --to {Version}"
+            + (losses.Length == 0 ? "', which loses nothing" : $" --allow-data-loss', which loses: {losses}");
     }
 }

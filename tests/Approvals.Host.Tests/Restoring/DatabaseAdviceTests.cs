@@ -4,6 +4,7 @@ using Approvals.Host.Configuration;
 using Approvals.Host.Operations.Commands;
 using Approvals.Host.Tests.Support;
 using Approvals.Storage;
+using Approvals.Storage.Migrations;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 
@@ -32,19 +33,22 @@ public sealed class DatabaseAdviceTests : IDisposable
     }
 
     [Fact]
-    public async Task Doctor_names_the_smallest_rollback_once_the_previous_release_cannot_start()
+    public async Task Only_a_release_without_the_used_feature_needs_a_rollback()
     {
         var file = PreparedDatabase.OnSqlite(folder);
-        (await DoctorAsync(file)).ShouldContain("version 0.4.0 can start on this database");
-
         var options = new DatabaseOptions { ConnectionString = file };
         await using (var storage = new ServiceCollection().AddStorage(options).BuildServiceProvider())
         {
             await storage.GetRequiredService<ISchema>().PrepareAsync(default);
+            (await RollbackPlan.ReadAsync(storage, schema: 47, default)).ShouldBeNull();
+
             await storage.GetRequiredService<IOlderVersions>().ShutOutAsync(NewFeature.Logins, default);
+
+            var plan = await RollbackPlan.ReadAsync(storage, schema: 47, default);
+            plan.ShouldNotBeNull().Instructions().ShouldContain("run 'db migrate --to 47', which loses nothing");
         }
 
-        (await DoctorAsync(file)).ShouldContain("run 'db migrate --to 47', which loses nothing");
+        (await DoctorAsync(file)).ShouldContain("version 0.5.0 can start on this database");
     }
 
     [Theory]

@@ -9,12 +9,9 @@ internal static class RollbackCheck
 
     public static async Task<Finding> RunAsync(IServiceProvider storage, CancellationToken cancellationToken)
     {
-        if (await RollbackPlan.ReadAsync(storage, cancellationToken) is not { } plan)
+        if (await RollbackPlan.ReadAsync(storage, RollbackPlan.PreviousSchema, cancellationToken) is not { } plan)
             return Finding.Ok(Part, $"version {RollbackPlan.PreviousRelease} can start on this database") with { Code = Part };
-        var losses = string.Join("; ", plan.Losses.Select(loss => $"{loss.Data} ({loss.Count}). {loss.Effect.TrimEnd('.')}"));
-        var remedy = $"to return to it, stop all nodes and run 'db migrate --to {plan.Version}"
-            + (losses.Length == 0 ? "', which loses nothing" : $" --allow-data-loss', which loses: {losses}");
         var text = $"version {RollbackPlan.PreviousRelease} can no longer start on this database";
-        return Finding.Warning(Part, text, remedy) with { Code = Part };
+        return Finding.Warning(Part, text, plan.Instructions()) with { Code = Part };
     }
 }
