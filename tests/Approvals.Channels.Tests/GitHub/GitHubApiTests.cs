@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using System.Text;
 using Approvals.Channels.GitHub;
 using Approvals.Channels.Tests.Support;
@@ -31,8 +30,7 @@ public sealed class GitHubApiTests : IAsyncLifetime, IDisposable
             [.., "access_tokens"] => WriteAsync(context, 201, """{"token":"ghs_1","expires_at":"2100-01-01T00:00:00Z"}"""),
             _ => respond(context),
         };
-        using var key = RSA.Create(2048);
-        var options = new GitHubOptions { AppId = "1", PrivateKey = key.ExportRSAPrivateKeyPem(), BaseUrl = github.Url };
+        var options = new GitHubOptions { AppId = "1", PrivateKey = Testing.RsaKeys.SharedPem, BaseUrl = github.Url };
         var connection = new GitHubConnection(options, HttpClients.Factory(), time);
         api = new GitHubApi(connection, new GitHubTokens(connection, options, cache, time));
     }

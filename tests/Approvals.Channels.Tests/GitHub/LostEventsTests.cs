@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Security.Cryptography;
 using Approvals.Application;
 using Approvals.Application.Cluster;
 using Approvals.Channels.GitHub;
@@ -34,8 +33,13 @@ public sealed class LostEventsTests
             context.Response.Headers.Link = $"<{new Uri(github.Url, List)}?cursor={page + 1}>; rel=\"next\"";
             return context.Response.WriteAsync($"[{delivery}]");
         };
-        using var key = RSA.Create(2048);
-        var options = new GitHubOptions { AppId = "1", PrivateKey = key.ExportRSAPrivateKeyPem(), BaseUrl = github.Url, SweepInterval = TimeSpan.FromMilliseconds(1) };
+        var options = new GitHubOptions
+        {
+            AppId = "1",
+            PrivateKey = Testing.RsaKeys.SharedPem,
+            BaseUrl = github.Url,
+            SweepInterval = TimeSpan.FromMilliseconds(1),
+        };
         var connection = new GitHubConnection(options, HttpClients.Factory(), time);
         using var cache = new MemoryCache(new MemoryCacheOptions());
         // Because these events have no payload, nobody is asked.

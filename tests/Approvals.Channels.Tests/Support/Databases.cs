@@ -12,15 +12,13 @@ namespace Approvals.Channels.Tests.Support;
 /// <summary>Creates databases of either provider without rows, and removes them.</summary>
 internal static class Databases
 {
-    private static readonly DatabaseTemplate Prepared = new(async connectionString =>
-    {
-        await using var services = new ServiceCollection().AddStorage(PostgresOptions(connectionString)).BuildServiceProvider();
-        await services.GetRequiredService<ISchema>().PrepareAsync(CancellationToken.None);
-    });
+    private static readonly DatabaseTemplate Prepared = new(connectionString => MigrateAsync(PostgresOptions(connectionString)));
+
+    private static readonly SqliteTemplate PreparedFile = new(file => MigrateAsync(OptionsOf(DatabaseOptions.Sqlite, file)));
 
     public static async Task<DatabaseOptions> NewAsync(string provider) => provider == DatabaseOptions.Postgres
         ? PostgresOptions(await Prepared.CopyAsync())
-        : OptionsOf(provider, Path.Combine(Directory.CreateTempSubdirectory("approvals-delivery-").FullName, "approvals.db"));
+        : OptionsOf(provider, PreparedFile.CopyTo(Directory.CreateTempSubdirectory("approvals-delivery-").FullName));
 
     public static void Remove(DatabaseOptions database)
     {
@@ -45,6 +43,12 @@ internal static class Databases
     {
         await using var connection = ConnectionTo(database);
         return await connection.ExecuteScalarAsync<long>("SELECT count(*) FROM approval_notifications WHERE status = 'pending' AND held");
+    }
+
+    private static async Task MigrateAsync(DatabaseOptions database)
+    {
+        await using var services = new ServiceCollection().AddStorage(database).BuildServiceProvider();
+        await services.GetRequiredService<ISchema>().PrepareAsync(CancellationToken.None);
     }
 
     private static DbConnection ConnectionTo(DatabaseOptions database) => database.Provider == DatabaseOptions.Postgres

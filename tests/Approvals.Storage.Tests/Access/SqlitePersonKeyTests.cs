@@ -4,5 +4,5 @@ namespace Approvals.Storage.Tests.Access;
 
 public sealed class SqlitePersonKeyTests : PersonKeyContract
 {
-    protected override Task<Database> NewDatabaseAsync() => Task.FromResult<Database>(new SqliteFile());
+    protected override Task<Database> NewDatabaseAsync() => SqliteFile.WithSchemaAsync();
 }

@@ -10,7 +10,7 @@ public sealed class SqliteJournalViewTests : JournalViewContract
 {
     protected override string WithoutGuards => "DROP TRIGGER IF EXISTS approval_audit_log_append_only; ";
 
-    protected override Task<Database> NewDatabaseAsync() => Task.FromResult<Database>(new SqliteFile());
+    protected override Task<Database> NewDatabaseAsync() => SqliteFile.WithSchemaAsync();
 
     [Fact]
     public async Task Payload_with_invalid_UTF8_is_reported_as_modified()

@@ -7,7 +7,7 @@ namespace Approvals.Storage.Tests.Contract;
 
 public sealed class SqliteBatchTests : BatchContract
 {
-    protected override Task<Database> NewDatabaseAsync() => Task.FromResult<Database>(new SqliteFile());
+    protected override Task<Database> NewDatabaseAsync() => SqliteFile.WithSchemaAsync();
 
     private protected override IBatchWriter NewWriter() => new SqliteBatchWriter(Services.GetRequiredService<SqliteDatabase>(), TimeProvider.System);
 }

@@ -4,5 +4,5 @@ namespace Approvals.Storage.Tests.Contract;
 
 public sealed class SqliteDirectoryTests : DirectoryContract
 {
-    protected override Task<Database> NewDatabaseAsync() => Task.FromResult<Database>(new SqliteFile());
+    protected override Task<Database> NewDatabaseAsync() => SqliteFile.WithSchemaAsync();
 }

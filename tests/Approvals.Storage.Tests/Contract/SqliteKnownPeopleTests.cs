@@ -6,5 +6,5 @@ public sealed class SqliteKnownPeopleTests : KnownPeopleContract
 {
     protected override string TwoHoursEarlier => "seen_at - 7200000";
 
-    protected override Task<Database> NewDatabaseAsync() => Task.FromResult<Database>(new SqliteFile());
+    protected override Task<Database> NewDatabaseAsync() => SqliteFile.WithSchemaAsync();
 }

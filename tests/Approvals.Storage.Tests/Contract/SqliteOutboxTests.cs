@@ -5,7 +5,7 @@ namespace Approvals.Storage.Tests.Contract;
 
 public sealed class SqliteOutboxTests : OutboxContract
 {
-    protected override Task<Database> NewDatabaseAsync() => Task.FromResult<Database>(new SqliteFile());
+    protected override Task<Database> NewDatabaseAsync() => SqliteFile.WithSchemaAsync();
 
     protected override IReadOnlyList<string> ListOf(object value) => JsonSerializer.Deserialize<string[]>((string)value)!;
 }

@@ -18,5 +18,5 @@ public sealed class SqlitePersonalDataTests : PersonalDataContract
         await Task.WhenAll(one, other);
     }
 
-    protected override Task<Database> NewDatabaseAsync() => Task.FromResult<Database>(new SqliteFile());
+    protected override Task<Database> NewDatabaseAsync() => SqliteFile.WithSchemaAsync();
 }

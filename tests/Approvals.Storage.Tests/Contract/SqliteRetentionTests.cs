@@ -6,5 +6,5 @@ public sealed class SqliteRetentionTests : RetentionContract
 {
     protected override string Old => "(unixepoch() - 8640000) * 1000";
 
-    protected override Task<Database> NewDatabaseAsync() => Task.FromResult<Database>(new SqliteFile());
+    protected override Task<Database> NewDatabaseAsync() => SqliteFile.WithSchemaAsync();
 }

@@ -4,5 +4,5 @@ namespace Approvals.Storage.Tests.Maintenance;
 
 public sealed class SqliteReadModelTests : ReadModelContract
 {
-    private protected override Task<Database> NewDatabaseAsync() => Task.FromResult<Database>(new SqliteFile());
+    private protected override Task<Database> NewDatabaseAsync() => SqliteFile.WithSchemaAsync();
 }

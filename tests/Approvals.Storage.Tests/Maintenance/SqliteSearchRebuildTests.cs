@@ -7,5 +7,5 @@ public sealed class SqliteSearchRebuildTests : SearchRebuildContract
 {
     protected override string ForgetWordSql => "DELETE FROM approval_search WHERE word = 'zebra'";
 
-    protected override Task<Database> NewDatabaseAsync() => Task.FromResult<Database>(new SqliteFile());
+    protected override Task<Database> NewDatabaseAsync() => SqliteFile.WithSchemaAsync();
 }

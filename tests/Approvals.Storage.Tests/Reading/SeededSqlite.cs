@@ -7,5 +7,5 @@ public sealed class SeededSqlite : SeededDatabase, ICollectionFixture<SeededSqli
 {
     public const string Name = "seeded SQLite";
 
-    private protected override Task<Database> NewDatabaseAsync() => Task.FromResult<Database>(new SqliteFile());
+    private protected override Task<Database> NewDatabaseAsync() => SqliteFile.WithSchemaAsync();
 }

@@ -4,7 +4,7 @@ namespace Approvals.Storage.Tests.Reading;
 
 public sealed class SqliteSearchTests : SearchContract
 {
-    protected override Task<Database> NewDatabaseAsync() => Task.FromResult<Database>(new SqliteFile());
+    protected override Task<Database> NewDatabaseAsync() => SqliteFile.WithSchemaAsync();
 
     protected override string OldIndex(Guid id) => $"UPDATE approval_search SET word = CASE WHEN word LIKE 'v1%' THEN 'v1' ELSE substr(word, 1, 3) END WHERE approval_id = '{id}'";
 }

@@ -4,5 +4,5 @@ namespace Approvals.Storage.Tests.Reading;
 
 public sealed class SqliteUnreadableTests : UnreadableContract
 {
-    protected override Task<Database> NewDatabaseAsync() => Task.FromResult<Database>(new SqliteFile());
+    protected override Task<Database> NewDatabaseAsync() => SqliteFile.WithSchemaAsync();
 }

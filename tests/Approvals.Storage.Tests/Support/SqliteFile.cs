@@ -1,13 +1,30 @@
+using Approvals.Application.Journal;
 using Approvals.Testing;
 using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Support;
 
 public sealed class SqliteFile : Database
 {
+    private static readonly SqliteTemplate Prepared = new(async path =>
+    {
+        var options = new DatabaseOptions { ConnectionString = path, TimeLimits = TestTimeLimits.High };
+        await using var services = new ServiceCollection().AddStorage(options).BuildServiceProvider();
+        await services.GetRequiredService<ISchema>().PrepareAsync(CancellationToken.None);
+    });
+
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-sqlite-").FullName;
 
     public string Path => System.IO.Path.Combine(directory, "data", "approvals.db");
+
+    /// <summary>A database with the schema and without rows. The constructor creates no file.</summary>
+    public static Task<Database> WithSchemaAsync()
+    {
+        var file = new SqliteFile();
+        Prepared.CopyTo(System.IO.Path.GetDirectoryName(file.Path)!);
+        return Task.FromResult<Database>(file);
+    }
 
     public override DatabaseOptions Options(int queueCapacity = 8192) =>
         new() { Provider = DatabaseOptions.Sqlite, ConnectionString = Path, QueueCapacity = queueCapacity, TimeLimits = TimeLimits };
