@@ -7,6 +7,7 @@ cd "$(dirname "$0")/.."
 source scripts/globalization.sh
 export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1
 
+export APPROVALS_SEED=${APPROVALS_SEED:-random}
 build=yes
 usage() { sed -n '2,4p' "$0" | sed 's/^# \{0,1\}//' >&2; exit 2; }
 while [ $# -gt 0 ]; do
@@ -24,4 +25,4 @@ done
 
 project=tests/Approvals.Cluster.Tests
 [ "$build" = no ] || dotnet build "$project" -c Release --nologo --verbosity quiet -clp:ErrorsOnly
-exec dotnet test "$project" -c Release --no-build --nologo --filter FullyQualifiedName~StormTests --logger "console;verbosity=detailed"
+exec dotnet test "$project" -c Release --no-build --nologo --filter 'FullyQualifiedName~StormTests&Tier=Soak' --logger "console;verbosity=detailed"

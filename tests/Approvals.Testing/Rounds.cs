@@ -4,7 +4,7 @@ using System.Security.Cryptography;
 namespace Approvals.Testing;
 
 /// <summary>
-/// The seed and the number of cases of a randomized test. <c>./test</c> sets a fixed seed. The soak tier uses fresh seeds and ten times the cases.
+/// The seed and the number of cases of a randomized test. The soak tier uses fresh seeds and ten times the cases.
 /// </summary>
 public static class Rounds
 {
@@ -13,8 +13,13 @@ public static class Rounds
 
     public static int Of(int usual) => usual * Times;
 
-    /// <summary>A new seed, or the one in the environment variable <c>APPROVALS_SEED</c>, to repeat a failure.</summary>
-    public static int Seed() => Setting("APPROVALS_SEED") ?? RandomNumberGenerator.GetInt32(1_000_000_000);
+    /// <summary>The seed is fixed, unless <c>APPROVALS_SEED</c> is another number or <c>random</c>.</summary>
+    public static int Seed() => Environment.GetEnvironmentVariable("APPROVALS_SEED") switch
+    {
+        null or "" => 1,
+        "random" => RandomNumberGenerator.GetInt32(1_000_000_000),
+        _ => Setting("APPROVALS_SEED") ?? throw new InvalidOperationException("APPROVALS_SEED must be a whole number or 'random'."),
+    };
 
     /// <summary>Runs so many rounds, each with a seed of its own.</summary>
     public static void Each(int count, Action<int> round)
