@@ -4,7 +4,7 @@
 # Builds every release file for linux-x64, except the image, from the working tree into a folder.
 package_release() {
   step "package"
-  DIST=$1 RIDS=linux-x64 ./package --uncommitted server cli nuget npm python chart
+  DIST=$1 RIDS=linux-x64 with_tuned_compiler ./package --uncommitted server cli nuget npm python chart
 }
 
 # Makes the tests start the packaged server and CLI. APPROVALS_RELEASE can name a folder with files that are already built.
@@ -36,8 +36,10 @@ provide_released_servers() {
     [0.2.0]=853adc858ae4004a32120ef5eb8145d2622879e3
     [0.3.0]=3a9089de299250751c34fab1ca6b0e08be25d853
     [0.4.0]=7172b720eab269729b33344d9ce7853e35f94cca
+    [0.5.0]=65d23959132b7530ec2d91e5f12ebda1fce66d1e
   )
   local version server
+  step "earlier releases"
   for version in "$@"; do
     server=$(scripts/test/released-server.sh "${commits[$version]}")
     version=${version%.*}

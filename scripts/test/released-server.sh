@@ -14,8 +14,8 @@ if [ ! -d "$server/cli" ]; then
   source=$(mktemp -d)
   trap 'rm -rf "$source" "$server.new"' EXIT
   git archive "$commit" | tar -x -C "$source"
-  dotnet publish "$source/src/Approvals.Host" -c Release --nologo --verbosity quiet -p:RunAnalyzers=false -o "$server.new" >&2
-  dotnet publish "$source/src/Approvals.Cli" -c Release --nologo --verbosity quiet -p:RunAnalyzers=false -o "$server.new/cli" >&2
+  with_tuned_compiler dotnet publish "$source/src/Approvals.Host" -c Release --nologo --verbosity quiet -p:RunAnalyzers=false -o "$server.new" >&2
+  with_tuned_compiler dotnet publish "$source/src/Approvals.Cli" -c Release --nologo --verbosity quiet -p:RunAnalyzers=false -o "$server.new/cli" >&2
   cp -r "$source/clients/python/src" "$server.new/python"
   rm -rf "$server"
   mv "$server.new" "$server"

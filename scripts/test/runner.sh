@@ -72,6 +72,7 @@ count() {
   total=$(counter "$output.trx" total || true)
   if [ "$total" = 0 ] && [ -n "$selected_filter" ] && [ "$(cat "$output.code")" = 0 ]; then return; fi
   if [ "${total:-0}" = 0 ]; then fail "$1 ran no test"; return; fi
+  keep_durations "$output.trx"
   ok=$(counter "$output.trx" passed) bad=$(counter "$output.trx" failed)
   passed=$((passed + ok)) failed=$((failed + bad)) skipped=$((skipped + total - ok - bad))
   [ "$(cat "$output.code")" = 0 ] || [ "$bad" != 0 ] || fail "$1 exited with an error although no test failed"
@@ -81,6 +82,7 @@ count() {
 run_projects() {
   local label=$1 filter=$2 slots=$3 name
   shift 3
+  step "$label tests"
   mkdir -p "$results"
   rm -f "$results/$label"-*
   for name in "$@"; do
@@ -89,9 +91,4 @@ run_projects() {
   done
   wait
   for name in "$@"; do count "$label-$name"; done
-}
-
-list_slowest_tests() {
-  local files=("$results"/*.trx)
-  [ ! -e "${files[0]}" ] || python3 scripts/test/slowest.py "${files[@]}"
 }

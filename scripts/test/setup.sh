@@ -75,11 +75,15 @@ provide_npm_packages() {
 # Hard links are faster, but work only within one file system.
 link_or_copy() { cp -al "$1" "$2" 2>/dev/null || { rm -rf "$2" && cp -a "$1" "$2"; }; }
 
-# Builds the solution, or the solution filter in $solution. The arguments go to MSBuild.
-build() {
-  # The compiler runs for about a minute, so it optimizes its hot methods without the usual delay.
-  DOTNET_TC_CallCountingDelayMs=0 DOTNET_TieredPGO=0 dotnet build "${solution:-Approvals.sln}" -c Release --nologo --verbosity quiet \
-    -warnaserror -p:UseSharedCompilation=true -p:DisableMsCoverageReferencedPathMaps=true "$@"
+# Runs a command that compiles. The compiler runs for minutes, so it optimizes its hot methods without the usual delay.
+# It also allocates quickly, so it gets a fixed nursery of 256 MiB in place of one that adapts to its small heap.
+with_tuned_compiler() {
+  DOTNET_TC_CallCountingDelayMs=0 DOTNET_TC_CallCountThreshold=200 DOTNET_TieredPGO=0 DOTNET_EnableWriteXorExecute=0 \
+    DOTNET_GCDynamicAdaptationMode=0 DOTNET_GCgen0size=10000000 DOTNET_gcConcurrent=0 "$@"
 }
 
-step() { echo "== $* ($((SECONDS / 60))m$((SECONDS % 60))s)"; }
+# Builds the solution, or the solution filter in $solution. The arguments go to MSBuild.
+build() {
+  with_tuned_compiler dotnet build "${solution:-Approvals.sln}" -c Release --nologo --verbosity quiet \
+    -warnaserror -p:UseSharedCompilation=true -p:DisableMsCoverageReferencedPathMaps=true "$@"
+}
