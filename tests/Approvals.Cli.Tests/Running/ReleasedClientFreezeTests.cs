@@ -5,7 +5,7 @@ using Approvals.Testing;
 
 namespace Approvals.Cli.Tests.Running;
 
-/// <summary>Released clients know nothing about freezes. Each CLI uses the .NET client of its release.</summary>
+/// <summary>Clients before 0.5.0 know nothing about freezes. Each CLI uses the .NET client of its release.</summary>
 [Trait("Tier", "Soak")]
 public sealed class ReleasedClientFreezeTests(RealService service) : IClassFixture<RealService>, IAsyncLifetime, IDisposable
 {
@@ -18,7 +18,7 @@ public sealed class ReleasedClientFreezeTests(RealService service) : IClassFixtu
         DefaultRequestHeaders = { Authorization = new("Bearer", Tokens.Create("olga", ["operator"], [])) },
     };
 
-    public static TheoryData<string> Versions => ["0.1.0", "0.2.0", "0.3.0", "0.4.0"];
+    public static TheoryData<string> Versions => ["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"];
 
     public Task InitializeAsync() => Task.CompletedTask;
 

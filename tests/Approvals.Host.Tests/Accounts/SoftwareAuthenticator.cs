@@ -16,7 +16,11 @@ internal sealed class SoftwareAuthenticator(string origin)
 
     private readonly byte[] id = RandomNumberGenerator.GetBytes(32);
 
-    public string Id => Base64Url.EncodeToString(id);
+    public string Id
+    {
+        get => Base64Url.EncodeToString(id);
+        init => id = Base64Url.DecodeFromChars(value);
+    }
 
     public ECParameters Key { get; set; } = NewKey();
 

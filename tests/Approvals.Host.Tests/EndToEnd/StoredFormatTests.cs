@@ -20,10 +20,10 @@ namespace Approvals.Host.Tests.EndToEnd;
 /// <summary>
 /// Opens databases that released versions made, and asks everything again that those were asked. Answers may have new fields, and are the same otherwise.
 /// The databases and the answers are in <c>StoredFormats</c>; <c>record.py</c> there makes them with a real host. Format 1 had other migrations, 0001 to 0009.
-/// Format 2 has today's 0001 to 0014. Formats 3 to 6 (versions 0.1.0 to 0.4.0) end with 0028, 0035, 0043 and 0047.
+/// Format 2 has today's 0001 to 0014. Formats 3 to 7 (versions 0.1.0 to 0.5.0) end with 0028, 0035, 0043, 0047 and 0052.
 /// </summary>
 [Trait("Tier", "Exhaustive")]
-public sealed class StoredFormatTests : IDisposable
+public sealed partial class StoredFormatTests : IDisposable
 {
     private const string Key = "ak_of_the_program_that_asks_in_these_tests";
 
@@ -42,6 +42,8 @@ public sealed class StoredFormatTests : IDisposable
     }
 
     [MatrixTheory]
+    [InlineData(7, "sqlite")]
+    [InlineData(7, "postgres")]
     [InlineData(6, "sqlite")]
     [InlineData(6, "postgres")]
     [InlineData(5, "sqlite")]
@@ -97,6 +99,12 @@ public sealed class StoredFormatTests : IDisposable
 
         if (format >= 6)
             await ContinueRequestsAsync(service, lines[0].GetProperty("continued"));
+
+        if (format >= 7)
+        {
+            await ContinueHeldRequestsAsync(service, lines[0].GetProperty("held"));
+            await SignInWithPasskeyAsync(service, lines[0].GetProperty("passkey"));
+        }
 
         var overdue = new Approval(service, lines[0].GetProperty("overdue").GetString()!);
         (await overdue.Decided(Auditor)).Cause.ShouldBe("timeout");

@@ -12,6 +12,7 @@ public sealed class ReleasedRouteTests(SharedBrowserTestHost shared)
     [Theory]
     [InlineData("0.3.0")]
     [InlineData("0.4.0")]
+    [InlineData("0.5.0")]
     public void Every_route_still_exists(string version)
     {
         var current = LinesOf("authorization.txt").Select(line => string.Join(' ', line.Split(' ').Take(2)));
@@ -22,6 +23,7 @@ public sealed class ReleasedRouteTests(SharedBrowserTestHost shared)
     [Theory]
     [InlineData("0.3.0")]
     [InlineData("0.4.0")]
+    [InlineData("0.5.0")]
     public async Task Every_page_of_the_manual_answers_or_redirects(string version)
     {
         using var client = new HttpClient { BaseAddress = shared.Site.Url };

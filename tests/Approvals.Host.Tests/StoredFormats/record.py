@@ -101,6 +101,7 @@ class Host:
         self.can_revoke = "/api/approvals/{id}/revoke" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"]
         self.has_results = "/api/approvals/{id}/result" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"]
         self.has_lookups = "put" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"].get("/api/policies", {})
+        self.has_freezes = "/api/freezes" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"]
 
     def is_ready(self):
         if self.process.poll() is not None:
@@ -160,6 +161,7 @@ CI = Service(API_KEY)
 AGENT = Person("agent", ["requester"])
 LEAVER, HELD = Person("leaver@example.com", BOTH), Person("held@example.com", BOTH)
 ACCOUNT = {"name": "local@example.com", "password": "walnut ferry lantern"}
+PASSKEY_USER = "passkey@example.com"
 DAY = 24 * 3600 * 1000
 PEOPLE = [ANN, BOB, CAROL, DAVE, JURGEN, AWAY]
 
@@ -364,6 +366,98 @@ class Round:
         act(CAROL, ids["stageTimeoutInLastStage"], "approve")
         return ids
 
+    def run_holds(self, passkey_browser):
+        """Records what version 0.5.0 stores in a request. Returns the IDs of the requests that the test continues."""
+        def ask(title, policy, voter=None, **more):
+            id = host.must(JURGEN, "POST", "/api/approvals", {"title": f"{title} {self.number}", "policy": policy, **more})["id"]
+            self.made.append((id, JURGEN))
+            if voter:
+                act(voter, id, "approve")
+            return id
+
+        def freeze(reason, **more):
+            return host.must(OLIVER, "POST", "/api/freezes", {"reason": reason, "policies": [frozen], **more})["id"]
+
+        def read(id):
+            return host.must(ALICE, "GET", f"/api/approvals/{id}")
+
+        host, act, ids, frozen = self.host, self.act, {}, f"frozen-{self.number}"
+        host.must(OLIVER, "PUT", f"/api/policies/{frozen}", {"approvers": ["user:bob@example.com"], "timeoutMs": LONG})
+        lifted = freeze("Lifted")
+        ids["unused"] = ask("Released, and frozen again before its use", frozen, BOB)
+        host.must(OLIVER, "DELETE", f"/api/freezes/{lifted}")
+        until(lambda: read(ids["unused"])["status"] == "approved", 60, "the lift released nothing")
+        replaced = freeze("Replaced")
+        ids["ready"] = ask("Ready", frozen, BOB)
+        version = read(ids["ready"])["version"]
+        freeze("Incident")
+        host.must(OLIVER, "DELETE", f"/api/freezes/{replaced}")
+        until(lambda: read(ids["ready"])["version"] > version, 60, "the hold did not change")
+        freeze("Planned", **{"from": in_days(30), "until": in_days(31)})
+        ids["reopened"] = ask("Reopened", frozen, BOB)
+        act(BOB, ids["reopened"], "vote", method="DELETE")
+        ids["exempt"] = ask("Exempt", frozen)
+        act(OLIVER, ids["exempt"], "exempt", {"reason": "Hotfix"})
+        act(OLIVER, ask("Overridden during a freeze", frozen), "override", {"outcome": "approved", "reason": "Incident 10"})
+        ids["scheduled"] = self.ask("Ready before its start time", notBefore=in_days(2))
+        act(BOB, ids["scheduled"], "approve")
+
+        ids["started"] = self.ask("Started by two people", requester=CI, approvers=["group:platform", "group:security"],
+                                  initiator="user:ann@example.com", alsoStartedBy=["user:bob-on-github"])
+        ask("Expense", "expense", context={"cost": 1249.5, "due": "2027-03-05", "offer": "https://shop.example.com/offers/7"})
+        id = ask("Approved with a passkey", "sensitive")
+        passkey_browser.open(urllib.request.Request(f"http://localhost:{host.port}/api/approvals/{id}/approve", method="POST")).close()
+        ids["silent"] = ask("First stage passed by silence", "silent")
+        until(lambda: read(ids["silent"])["version"] > 1, 120, "the first stage did not time out")
+        return ids
+
+
+def in_days(days):
+    return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() + days * DAY / 1000))
+
+
+def set_up_facts(host):
+    """Adds a login, and creates policies with the facts, form types and sign-in age of version 0.5.0."""
+    host.must(OLIVER, "PATCH", f"/api/people/{BOB.name}", {"logins": ["bob-on-github"]})
+    policies = {
+        "expense": {
+            "everyone": True, "approvers": ["group:security"], "timeZone": "Europe/Berlin",
+            "form": [
+                {"name": "cost", "type": "money", "currency": "EUR"}, {"name": "due", "type": "date"}, {"name": "offer", "type": "link"}],
+            "autoApprove": {"all": [
+                {"fact": "/time/hour", "op": "ge", "value": 9}, {"fact": "/initiator/groups", "op": "contains", "value": "group:platform"},
+                {"path": "/due", "op": "lt", "value": "2027-06-01"}]}},
+        "sensitive": {"approvers": [f"user:{PASSKEY_USER}"], "maxSignInAgeMs": 600000},
+        "silent": {"timeoutAction": "approve", "stages": [
+            {"name": "security", "timeoutMs": 2000, "rules": [{"from": ["user:carol@example.com"]}]},
+            {"name": "release", "timeoutMs": DAY, "rules": [{"from": ["user:bob@example.com"]}]}]}}
+    for name, policy in policies.items():
+        host.must(OLIVER, "PUT", f"/api/policies/{name}", {"timeoutMs": LONG, **policy})
+
+
+def add_passkey(host):
+    """Creates a local account with a passkey. Returns its browser, and what a test needs to sign in with the passkey."""
+    origin, browser = f"http://localhost:{host.port}", new_browser()
+
+    def post(page, action, fields):
+        token = re.search(r'name="__RequestVerificationToken"[^>]*value="([^"]+)', browser.open(origin + page).read().decode())[1]
+        return browser.open(origin + action, urllib.parse.urlencode({"__RequestVerificationToken": token, **fields}).encode())
+
+    link = urllib.parse.urlparse(host.must(OLIVER, "POST", "/api/invitations", {"name": PASSKEY_USER, "roles": ["approver"]})["url"]).path
+    post(link, link, {"password": ACCOUNT["password"]}).close()
+    challenge = json.load(post("/settings/passkeys", "/passkeys/challenge", {"ceremony": "Add"}))
+    key, id = subprocess.check_output(["openssl", "ecparam", "-name", "prime256v1", "-genkey", "-noout", "-outform", "DER"]), os.urandom(32)
+    # The CBOR structures are those of Accounts/SoftwareAuthenticator.cs. The DER key ends with its public coordinates.
+    public_key = bytes.fromhex("a5010203262001215820") + key[-64:-32] + bytes.fromhex("225820") + key[-32:]
+    data = hashlib.sha256(b"localhost").digest() + b"\x45" + bytes(20) + len(id).to_bytes(2, "big") + id + public_key
+    response = {
+        "clientDataJSON": part({"type": "webauthn.create", "challenge": challenge["options"]["challenge"], "origin": origin}),
+        "attestationObject": part(b"\xa3\x63fmt\x64none\x67attStmt\xa0\x68authData\x58" + bytes([len(data)]) + data),
+        "transports": ["internal"]}
+    credential = {"id": part(id), "rawId": part(id), "type": "public-key", "clientExtensionResults": {}, "response": response}
+    post("/settings/passkeys", "/settings/passkeys", {"passkeyChallenge": challenge["id"], "passkey": json.dumps(credential)}).close()
+    return browser, {"id": part(id), "key": base64.b64encode(key).decode(), "userHandle": challenge["options"]["user"]["id"]}
+
 
 def new_browser(*headers):
     browser = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPCookieProcessor())
@@ -513,6 +607,8 @@ def record(host, rounds, out):
             read(OLIVER, f"/api/{path}")
     if host.has_results:
         read(ALICE, f"/api/audit/admin?limit=200&to={now}")
+    if host.has_freezes:
+        read(OLIVER, "/api/freezes")
 
 
 def main(dll, folder, provider, count):
@@ -553,6 +649,10 @@ def main(dll, folder, provider, count):
             reporter = sign_in_cli(host)
             local["continued"] = [one.run_lookups(reporter) for one in rounds][0]
             erase(host, LEAVER)
+        if host.has_freezes:
+            browser, local["passkey"] = add_passkey(host)
+            set_up_facts(host)
+            local["held"] = [one.run_holds(browser) for one in rounds][0]
         if host.has_results:
             leave_policy_notices(host)
         for one in rounds:
