@@ -33,6 +33,7 @@ TARGETS = {
     "votes during a flood": ("p50", 20),
     "closing of a slow connection with a 5 s limit": ("max", 10_000),
     "closing of a slow connection with a 15 s limit": ("max", 20_000),
+    "start of the image": ("p50", 3000),
     "Back or Forward": ("p95", 1000),
     "batch of 50 decisions shown": ("p90", 1000),
     "vote shown on another node": ("p90", 300),
