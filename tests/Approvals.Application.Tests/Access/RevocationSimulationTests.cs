@@ -29,6 +29,7 @@ public sealed class RevocationSimulationTests(ITestOutputHelper output)
     private int mustRefuse;
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public Task Node_that_has_seen_the_new_token_never_grants_a_revoked_permission() => Rounds.RunAsync(async seed =>
     {
         var random = new Random(seed);

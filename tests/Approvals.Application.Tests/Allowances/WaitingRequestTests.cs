@@ -43,6 +43,7 @@ public sealed class WaitingRequestTests
     });
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public Task Uses_equal_approvals_when_two_nodes_create_cancel_and_reject_concurrently() => Task.Run(() => Rounds.Each(Rounds.Of(300), seed =>
     {
         var world = new World(seed);

@@ -25,6 +25,7 @@ public sealed class FactAgreementTests
     private readonly HashSet<string> seen = new(StringComparer.Ordinal);
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Preview_examples_and_replay_agree_with_real_requests()
     {
         // Without a synchronization context, a call continues only within Turns.Step.

@@ -25,6 +25,7 @@ public sealed class BoundRequesterProperties
     ];
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public void Bound_requester_gets_no_approval_that_its_policies_would_not_have_given()
     {
         var (refused, approved) = (0, new Dictionary<Cause, int>());

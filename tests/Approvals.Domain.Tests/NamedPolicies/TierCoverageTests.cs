@@ -35,6 +35,7 @@ public sealed class TierCoverageTests
     ];
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public void Random_tiers_get_a_warning_exactly_if_a_request_skips_them()
     {
         var random = new Random(1);

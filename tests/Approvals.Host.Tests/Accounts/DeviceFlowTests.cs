@@ -47,6 +47,7 @@ public sealed class DeviceFlowTests
     }
 
     [Theory]
+    [Trait("Tier", "Exhaustive")]
     [InlineData("::1", false)]
     [InlineData("192.0.2.7", true)]
     public async Task Warning_appears_only_for_a_CLI_on_another_machine(string address, bool warns)
@@ -63,6 +64,7 @@ public sealed class DeviceFlowTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Guesses_are_limited()
     {
         await using var site = await StartAsync("sqlite");
@@ -81,6 +83,7 @@ public sealed class DeviceFlowTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Token_for_administration_needs_a_recent_sign_in_and_counts_as_one_for_ten_minutes()
     {
         await using var site = await StartAsync("sqlite");

@@ -43,6 +43,7 @@ public sealed class InvitationTests
     }
 
     [MatrixTheory]
+    [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(Databases))]
     public async Task Reset_ends_sessions_and_marks_votes_on_older_requests(string provider)
     {
@@ -66,6 +67,7 @@ public sealed class InvitationTests
     }
 
     [MatrixTheory]
+    [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(Databases))]
     public async Task Operator_cannot_invite_or_reset_into_a_name_of_an_SSO_or_SCIM_user(string provider)
     {
@@ -89,6 +91,7 @@ public sealed class InvitationTests
     }
 
     [MatrixTheory]
+    [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(Databases))]
     public async Task Account_merges_into_the_SSO_user_who_keeps_the_history_but_not_the_password_or_roles(string provider)
     {
@@ -109,6 +112,7 @@ public sealed class InvitationTests
     }
 
     [MatrixTheory]
+    [Trait("Tier", "Exhaustive")]
     [InlineData("sqlite")]
     [InlineData("postgres")]
     public async Task Setup_link_creates_one_operator_and_none_is_valid_afterward(string provider)
@@ -180,6 +184,7 @@ public sealed class InvitationTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Disabled_local_accounts_accept_no_invitation_link_or_password()
     {
         await using var site = await StartAsync("sqlite", ("Auth:Local:Enabled", "false"));

@@ -88,6 +88,7 @@ public sealed class PasskeyAccountTests
     }
 
     [MatrixTheory]
+    [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(Providers), MemberType = typeof(LocalSite))]
     public async Task Challenge_works_once_and_a_counter_must_advance(string provider)
     {
@@ -108,6 +109,7 @@ public sealed class PasskeyAccountTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Changes_of_the_password_and_passkeys_are_logged_emailed_and_exported()
     {
         await using var site = await StartAsync("sqlite", mailbox);
@@ -138,6 +140,7 @@ public sealed class PasskeyAccountTests
     }
 
     [MatrixTheory]
+    [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(Providers), MemberType = typeof(LocalSite))]
     public async Task Deactivation_erasure_and_merging_remove_the_passkeys(string provider)
     {
@@ -156,6 +159,7 @@ public sealed class PasskeyAccountTests
     }
 
     [MatrixTheory]
+    [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(Providers), MemberType = typeof(LocalSite))]
     public async Task Restore_keeps_the_current_passkeys_and_revives_no_password(string provider)
     {
@@ -186,6 +190,7 @@ public sealed class PasskeyAccountTests
     }
 
     [MatrixTheory]
+    [Trait("Tier", "Exhaustive")]
     [InlineData("sqlite", "Sqlite")]
     [InlineData("postgres", "Postgres")]
     public async Task Undo_script_leaves_no_password_for_Forgot_password_to_replace(string provider, string folder)
@@ -202,6 +207,7 @@ public sealed class PasskeyAccountTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task No_passkey_is_added_while_an_older_node_is_up()
     {
         await using var site = await StartAsync("postgres");
@@ -218,6 +224,7 @@ public sealed class PasskeyAccountTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Doctor_fails_if_the_passkeys_do_not_work_at_the_public_URL()
     {
         await using var site = await StartAsync("sqlite");

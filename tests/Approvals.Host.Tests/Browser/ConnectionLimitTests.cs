@@ -27,6 +27,7 @@ public sealed class ConnectionLimitTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Known_proxy_may_have_more_connections_than_one_address()
     {
         await using var site = BrowserTestHost.Start(("Connections:LimitPerAddress", "1"), ("Proxies:Known", "127.0.0.1"));

@@ -30,6 +30,7 @@ public sealed class SessionTests(SharedBrowserTestHost shared)
     private static string Padded(string url) => url.Replace('-', '+').Replace('_', '/') + new string('=', (4 - url.Length % 4) % 4);
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task HTTPS_cookie_is_secure_and_bound_to_the_host()
     {
         await using var own = BrowserTestHost.Start(("PublicUrl", "https://approvals.example.com"));
@@ -98,6 +99,7 @@ public sealed class SessionTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task A_session_ends_after_eight_hours()
     {
         await using var own = BrowserTestHost.Start();
@@ -109,6 +111,7 @@ public sealed class SessionTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Session_changes_policies_only_within_ten_minutes_of_the_sign_in()
     {
         await using var own = BrowserTestHost.Start();

@@ -40,6 +40,7 @@ public sealed class SignInAgainTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Prompt_needs_the_form_token_stays_on_this_site_and_never_shows_the_password()
     {
         await using var site = await StartAsync("sqlite");
@@ -58,6 +59,7 @@ public sealed class SignInAgainTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Administration_device_and_out_of_office_forms_ask_and_then_complete()
     {
         await using var site = await StartAsync("sqlite");
@@ -92,6 +94,7 @@ public sealed class SignInAgainTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Policy_asks_before_approving_delegating_overriding_and_any_vote_of_a_batch()
     {
         await using var site = new LocalSite(BrowserTestHost.StartOn(await PreparedDatabase.OnPostgresAsync()));

@@ -168,6 +168,7 @@ public sealed class DescriptionTests(SqliteServices services) : IClassFixture<Sq
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public void OpenApi_examples_match_their_schemas()
     {
         described.Examples.Count.ShouldBeGreaterThan(10);

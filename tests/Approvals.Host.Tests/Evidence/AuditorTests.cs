@@ -190,6 +190,7 @@ public sealed class AuditorTests(EvidenceSite site) : IClassFixture<EvidenceSite
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Signed_log_stays_valid_when_a_person_is_erased()
     {
         (await site.JoinAsync(Olivia, "erin", ["approver"], "sales")).Dispose();

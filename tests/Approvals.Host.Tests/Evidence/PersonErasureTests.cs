@@ -67,6 +67,7 @@ public sealed class PersonErasureTests(EvidenceSite site) : IClassFixture<Eviden
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Administration_request_shows_how_many_requests_are_erased()
     {
         var admin = new AdminSite();
@@ -103,6 +104,7 @@ public sealed class PersonErasureTests(EvidenceSite site) : IClassFixture<Eviden
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Request_under_a_legal_hold_is_erased_when_the_hold_ends()
     {
         await using var held = await LocalSite.StartAsync("sqlite", ("Retention:Minimum", "30d"));

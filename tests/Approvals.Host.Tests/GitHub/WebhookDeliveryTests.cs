@@ -37,6 +37,7 @@ public sealed class WebhookDeliveryTests(GitHubSite site) : IClassFixture<GitHub
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Unsigned_delivery_is_rejected_when_the_secret_is_empty()
     {
         await using var github = await FakeGitHub.StartAsync();

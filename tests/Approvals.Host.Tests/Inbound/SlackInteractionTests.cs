@@ -135,6 +135,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Clicked_message_is_replaced_while_Slack_limits_updates()
     {
         await using var limited = await FakeSlack.StartAsync();
@@ -348,6 +349,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Slack_app_of_a_whole_organisation_takes_votes_of_the_members_of_its_workspaces()
     {
         slack = workspace.Organisation;
@@ -443,6 +445,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Slack_vote_for_a_group_is_refused_after_MembershipTrust_has_passed()
     {
         await using var brief = new Service("sqlite", null, [.. Workspace.SettingsFor(slack), ("Auth:MembershipTrust", "1ms")]);

@@ -77,6 +77,7 @@ public sealed class DoctorCommandTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task GitHub_app_that_cannot_answer_is_reported()
     {
         await using var github = await FakeGitHub.StartAsync();

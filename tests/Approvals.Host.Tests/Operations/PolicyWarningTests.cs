@@ -56,6 +56,7 @@ public sealed class PolicyWarningTests : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Condition_on_a_group_gets_a_warning_until_the_group_is_known()
     {
         const string Warning = "which is not a known group";
@@ -71,6 +72,7 @@ public sealed class PolicyWarningTests : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Lookup_gets_a_warning_until_a_group_has_its_prefix()
     {
         const string Warning = "but no known group does";

@@ -28,6 +28,7 @@ public sealed class WarmUpTests
     }
 
     [Theory]
+    [Trait("Tier", "Exhaustive")]
     [InlineData("RateLimits:PermitsPerMinute", "1")]
     [InlineData("AllowedHosts", "approvals.example.com")]
     [InlineData("PublicUrl", "https://approvals.example.com/")]

@@ -31,6 +31,7 @@ public sealed class AwayBannerTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Planned_absence_has_no_banner_and_survives_an_outdated_one()
     {
         await using var site = await LocalSite.StartAsync("sqlite");

@@ -40,6 +40,7 @@ public sealed class InboxPageTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Operator_starts_with_the_checklist_and_then_with_the_system_status()
     {
         await using var fresh = BrowserTestHost.Start();

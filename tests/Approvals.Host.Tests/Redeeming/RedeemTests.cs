@@ -205,6 +205,7 @@ public sealed class RedeemTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemT
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Token_that_has_ended_is_not_given_again()
     {
         var time = new MovableTime();
@@ -219,6 +220,7 @@ public sealed class RedeemTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemT
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Service_without_a_key_file_says_that_it_gives_no_tokens()
     {
         await using var service = new Service("sqlite", null, [.. nodes.Settings.Where(setting => setting.Key != "DataProtection:KeyFile")]);

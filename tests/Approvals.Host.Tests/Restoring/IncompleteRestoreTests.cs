@@ -69,6 +69,7 @@ public sealed class IncompleteRestoreTests : IDisposable
     }
 
     [MatrixTheory]
+    [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Sessions_and_links_expire(string provider)
     {
@@ -88,6 +89,7 @@ public sealed class IncompleteRestoreTests : IDisposable
     }
 
     [MatrixTheory]
+    [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Lost_freeze_is_reported(string provider)
     {
@@ -109,6 +111,7 @@ public sealed class IncompleteRestoreTests : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Approved_administration_request_cannot_be_applied()
     {
         await using var server = new RestoredSite("sqlite", ("Approvals:Admin:Approvers", "user:sam@example.com"));
@@ -123,6 +126,7 @@ public sealed class IncompleteRestoreTests : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Webhook_that_was_waiting_does_not_say_approved()
     {
         await using var receiver = await WebhookSink.StartAsync();
@@ -144,6 +148,7 @@ public sealed class IncompleteRestoreTests : IDisposable
     }
 
     [MatrixTheory]
+    [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Server_log_has_every_restriction_and_no_free_text(string provider)
     {

@@ -82,6 +82,7 @@ public sealed class WorkloadRequestTests(SqlitePipeline pipeline)
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Exports_have_the_claims_as_text()
     {
         var claims = PlatformClaims.GitHub(Guid.NewGuid().ToString("N"));

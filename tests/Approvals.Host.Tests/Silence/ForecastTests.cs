@@ -49,6 +49,7 @@ public sealed partial class ForecastTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Every_place_says_whether_the_deadline_approves_or_opens_the_next_stage()
     {
         await using var site = BrowserTestHost.Start(Scim);
@@ -66,6 +67,7 @@ public sealed partial class ForecastTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Person_whose_silence_passed_a_stage_can_only_reject_and_the_decision_names_both_causes()
     {
         await using var site = BrowserTestHost.Start(Scim);

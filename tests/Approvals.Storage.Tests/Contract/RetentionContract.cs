@@ -57,6 +57,7 @@ public abstract class RetentionContract : JournalContract
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Retention_deletes_each_notification_once_if_several_nodes_run_it()
     {
         for (var i = 0; i < 3; i++)

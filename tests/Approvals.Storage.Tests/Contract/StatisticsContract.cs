@@ -9,6 +9,7 @@ namespace Approvals.Storage.Tests.Contract;
 public abstract class StatisticsContract : JournalContract
 {
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Only_the_largest_workflows_are_listed_when_each_run_has_an_id_of_its_own()
     {
         var now = await NowAsync();
