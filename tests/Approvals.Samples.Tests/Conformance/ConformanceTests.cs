@@ -6,12 +6,13 @@ namespace Approvals.Samples.Tests.Conformance;
 [Collection(ConformanceCollection.Name)]
 public sealed class ConformanceTests(ConformanceServer server)
 {
-    public static TheoryData<string> FastConsumers => ClassNames(isSystemTier: false);
+    public static TheoryData<string> FastConsumers => ClassNames(consumer => !consumer.IsSystemTier);
 
-    public static TheoryData<string> SystemConsumers => ClassNames(isSystemTier: true);
+    public static TheoryData<string> SystemConsumers => ClassNames(consumer => consumer.IsSystemTier && !consumer.NeedsEngine);
 
-    public static TheoryData<string> ResumingConsumers =>
-        [.. Consumer.Discover().Where(consumer => consumer.Resumes).Select(consumer => consumer.GetType().Name)];
+    public static TheoryData<string> EngineConsumers => ClassNames(consumer => consumer.NeedsEngine);
+
+    public static TheoryData<string> ResumingConsumers => ClassNames(consumer => consumer.Resumes);
 
     [MatrixTheory(2)]
     [MemberData(nameof(FastConsumers))]
@@ -19,11 +20,18 @@ public sealed class ConformanceTests(ConformanceServer server)
 
     [Theory]
     [Trait("Tier", "System")]
+    [Trait("Gate", "CI")]
     [MemberData(nameof(SystemConsumers))]
     public Task System_tier_consumer_acts_only_while_its_approval_holds(string consumer) => VerifyAsync(consumer);
 
     [Theory]
     [Trait("Tier", "System")]
+    [MemberData(nameof(EngineConsumers))]
+    public Task Consumer_in_an_engine_acts_only_while_its_approval_holds(string consumer) => VerifyAsync(consumer);
+
+    [Theory]
+    [Trait("Tier", "System")]
+    [Trait("Gate", "CI")]
     [MemberData(nameof(ResumingConsumers))]
     public async Task Restart_before_the_approval_or_its_collection_acts_once_with_one_request(string className)
     {
@@ -34,8 +42,8 @@ public sealed class ConformanceTests(ConformanceServer server)
             ScenarioScript.RestartAsync(server, consumer, isApproved: true));
     }
 
-    private static TheoryData<string> ClassNames(bool isSystemTier) =>
-        [.. Consumer.Discover().Where(consumer => consumer.IsSystemTier == isSystemTier).Select(consumer => consumer.GetType().Name)];
+    private static TheoryData<string> ClassNames(Func<Consumer, bool> predicate) =>
+        [.. Consumer.Discover().Where(predicate).Select(consumer => consumer.GetType().Name)];
 
     private async Task VerifyAsync(string className)
     {

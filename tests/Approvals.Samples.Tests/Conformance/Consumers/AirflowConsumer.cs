@@ -11,7 +11,7 @@ internal sealed class AirflowConsumer : Consumer
 
     public override IReadOnlyList<string> Covers => ["approvals.airflow", "samples/airflow"];
 
-    public override bool IsSystemTier => true;
+    public override bool NeedsEngine => true;
 
     public override bool AsksAgainAfterExpiry => true;
 

@@ -18,7 +18,7 @@ internal sealed class TemporalConsumer : Consumer
 
     public override IReadOnlyList<string> Covers => ["samples/temporal", "approvals.webhooks"];
 
-    public override bool IsSystemTier => true;
+    public override bool NeedsEngine => true;
 
     public override bool WaitsOutOutages => true;
 
