@@ -12,14 +12,16 @@ using Xunit.Abstractions;
 namespace Approvals.Cluster.Tests;
 
 /// <summary>
-/// Causes faults of nodes, network and database in a cluster of three nodes under load, and then checks that nothing was lost. The test has a short
-/// form by default. <c>scripts/storm.sh --minutes N</c> runs the long form.
+/// Causes faults of nodes, network and database in a cluster of three nodes under load, and then checks that nothing was lost.
+/// CI causes one fault of each kind, and the soak tier causes all faults. <c>scripts/storm.sh --minutes N</c> repeats them.
 /// </summary>
 [Collection("Under load")]
-[Trait("Tier", "Soak")]
 public sealed class StormTests(ITestOutputHelper output) : IDisposable
 {
     private const int Nodes = 3;
+
+    /// <summary>The one-minute storm stops waiting for a missing effect after this many operations, and reports it.</summary>
+    private const int MostOperations = 30_000;
 
     /// <summary>The maximum time from the last fault until every waiter has the outcome: the recovery of the service, and one poll.</summary>
     private static readonly TimeSpan WaiterLimit = DeadlineBounds.OfStorm.Recovery + TimeSpan.FromSeconds(10);
@@ -32,7 +34,31 @@ public sealed class StormTests(ITestOutputHelper output) : IDisposable
     public void Dispose() => File.Delete(keyFile);
 
     [Fact]
-    public async Task Faults_cause_no_lost_doubled_early_missing_or_stale_result()
+    [Trait("Gate", "CI")]
+    public Task One_minute_of_faults_causes_no_wrong_result() => CheckAsync(async (cluster, recorder, tally, seed) =>
+    {
+        await Storm.RunOneMinuteAsync(cluster, recorder, tally, seed);
+        await WorkUntilEveryEffectOccursAsync(cluster, recorder);
+    });
+
+    [Fact]
+    [Trait("Tier", "Soak")]
+    public Task Faults_cause_no_lost_doubled_early_missing_or_stale_result() => CheckAsync(Storm.RunAsync);
+
+    /// <summary>A slow machine completes fewer operations in a minute, but its run must include the rare ones too.</summary>
+    private static async Task WorkUntilEveryEffectOccursAsync(TestCluster cluster, Recorder recorder)
+    {
+        while (recorder.Ended < MostOperations)
+        {
+            var run = new CheckedRun(recorder.Read(), await cluster.ReadContentAsync(), DeadlineBounds.OfStorm);
+            if (!new OperationReport(run).Breaches().Any())
+                return;
+            var goal = recorder.Written + 200;
+            await Eventually.Async(() => recorder.Written >= goal, because: "too few writes succeed");
+        }
+    }
+
+    private async Task CheckAsync(Func<TestCluster, Recorder, FaultTally, int, Task> storm)
     {
         Report($"seed {Seed}");
         await File.WriteAllTextAsync(keyFile, RandomNumberGenerator.GetHexString(64));
@@ -53,7 +79,8 @@ public sealed class StormTests(ITestOutputHelper output) : IDisposable
         var placing = Task.Run(() => HeartbeatReader.RecordAsync(cluster, recorder, over.Token));
         var clients = new LoadClients(recorder, cluster.ChooseEndpoint, Clients, Seed, deadlineClients: 3, policyClients: 2);
         // The content is checked even if the service did not recover, because it may show the reason.
-        List<string> breaches = [.. await FailureOfAsync(Storm.RunAsync(cluster, recorder, tally, Seed)), .. await FailureOfAsync(clients.StopAsync(WaiterLimit).WaitAsync(TimeSpan.FromMinutes(2)))];
+        List<string> breaches = [.. await FailureOfAsync(storm(cluster, recorder, tally, Seed))];
+        breaches.AddRange(await FailureOfAsync(clients.StopAsync(WaiterLimit).WaitAsync(TimeSpan.FromMinutes(2))));
         await over.CancelAsync();
         await Task.WhenAll(counting, placing);
         recorder.Dispose();

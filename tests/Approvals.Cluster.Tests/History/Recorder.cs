@@ -17,6 +17,7 @@ internal sealed class Recorder : IDisposable
     };
 
     private readonly Lock gate = new();
+    private readonly string path;
     private readonly StreamWriter file;
     private readonly long epoch;
     private readonly long started = Stopwatch.GetTimestamp();
@@ -26,6 +27,7 @@ internal sealed class Recorder : IDisposable
 
     public Recorder(string path)
     {
+        this.path = path;
         file = new StreamWriter(path);
         epoch = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() * 1000;
     }
@@ -76,6 +78,16 @@ internal sealed class Recorder : IDisposable
     public int Ended => Count(End.Ok) + Count(End.Fail) + Count(End.Unknown);
 
     public int Count(End end) => Volatile.Read(ref ends[(int)end]);
+
+    /// <summary>The history so far. The clients wait while it is read.</summary>
+    public RecordedHistory Read()
+    {
+        lock (gate)
+        {
+            file.Flush();
+            return RecordedHistory.Read(path);
+        }
+    }
 
     public void Dispose()
     {

@@ -26,6 +26,7 @@ internal sealed class PolicyClient(int number, LoadUsers users, SharedApprovals 
             .. Enumerable.Repeat<Scenario>(ChangePolicyAsync, 1),
             .. Enumerable.Repeat<Scenario>(ContendForAllowanceAsync, 5),
             .. Enumerable.Repeat<Scenario>(RedeemAndRevokeAsync, 3),
+            .. Enumerable.Repeat<Scenario>(LeaveToSilenceAsync, 2),
         ];
         foreach (var policy in policies)
             await PutAsync(policy, cancellationToken);
@@ -64,6 +65,21 @@ internal sealed class PolicyClient(int number, LoadUsers users, SharedApprovals 
         // This request is covered, rejected or pending, so results, redeeming and revoking meet each of these states.
         if (AnyOf(await requests).Approval is { } other && random.Next(2) == 0)
             await Task.WhenAll(RaceResultsAsync(call, other, cancellationToken), RaceRevocationAsync(call, other, cancellationToken));
+    }
+
+    /// <summary>Nobody votes, so the timeout opens the second stage unless it is mandatory.</summary>
+    private Task<Operation> LeaveToSilenceAsync(Call call, CancellationToken cancellationToken)
+    {
+        var label = NewLabel("silent");
+        object[] rules = [new { from = new[] { call.Policy.Group }, min = 1 }];
+        object[] stages = [new { name = "first", rules }, new { name = "second", rules, mandatory = random.Next(3) == 0 }];
+        var request = new RecordedRequest(Verb.Create, call.Requester, HttpMethod.Post, "/api/approvals")
+        {
+            Key = "key-" + label,
+            Argument = label,
+            Body = new { title = "Load " + label, context = new { label }, stages, timeoutMs = 2000, timeoutAction = "approve" },
+        };
+        return client.RepeatUntilAnsweredAsync(request, cancellationToken);
     }
 
     private async Task RedeemAndRevokeAsync(Call call, CancellationToken cancellationToken)

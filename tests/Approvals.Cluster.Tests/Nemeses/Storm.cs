@@ -22,6 +22,18 @@ internal static class Storm
         await new FaultRounds(cluster, recorder, tally, new Random(seed)).RunAsync(Plan(new Random(seed + 1)), time.Token);
     }
 
+    /// <summary>Takes about a minute. There is no time limit, so that a slow machine causes the same faults.</summary>
+    public static Task RunOneMinuteAsync(TestCluster cluster, Recorder recorder, FaultTally tally, int seed)
+    {
+        var random = new Random(seed);
+        Nemesis[] plan =
+        [
+            NodeFaults.Kill, NodeFaults.Pause(5), NodeFaults.ClockStep, DatabaseFaults.Crash,
+            NetworkFaults.PartitionsFromDatabase[0], NetworkFaults.PartitionsOfNodes[0],
+        ];
+        return new FaultRounds(cluster, recorder, tally, random).RunAsync(Shuffled(random, plan), CancellationToken.None);
+    }
+
     /// <summary>The long form contains the faults that docs/contribute/testing.md requires. It ends earlier if its time is over.</summary>
     private static IEnumerable<Nemesis> Plan(Random random)
     {
