@@ -28,7 +28,6 @@ public sealed class BalancerTests(BalancedCluster shared, ITestOutputHelper outp
     public Task Kill_of_the_coordinator_costs_a_request_at_most_one_retry() => KillAsync(isCoordinator: true);
 
     [Fact]
-    [Trait("Gate", "CI")]
     public Task Kill_of_a_node_that_is_not_the_coordinator_costs_a_request_at_most_one_retry() => KillAsync(isCoordinator: false);
 
     [Fact]

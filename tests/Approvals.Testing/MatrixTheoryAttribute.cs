@@ -10,4 +10,7 @@ namespace Approvals.Testing;
 public sealed class MatrixTheoryAttribute(int fastCases = 1) : TheoryAttribute
 {
     public int FastCases => fastCases;
+
+    /// <summary>The size of the sample that CI runs in addition to the fast one. By default, CI runs all cases.</summary>
+    public int CiCases { get; set; } = int.MaxValue;
 }

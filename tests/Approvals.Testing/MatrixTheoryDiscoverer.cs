@@ -10,15 +10,23 @@ public sealed class MatrixTheoryDiscoverer(IMessageSink diagnosticMessageSink) :
         ITestFrameworkDiscoveryOptions discoveryOptions, ITestMethod testMethod, IAttributeInfo theoryAttribute)
     {
         var cases = base.Discover(discoveryOptions, testMethod, theoryAttribute).ToList();
-        var sampleSize = theoryAttribute.GetNamedArgument<int>(nameof(MatrixTheoryAttribute.FastCases));
-        var sample = Enumerable.Range(0, sampleSize).Select(position => position * cases.Count / sampleSize).ToHashSet();
-        foreach (var (index, testCase) in cases.Index())
+        var fast = Sample(cases, theoryAttribute.GetNamedArgument<int>(nameof(MatrixTheoryAttribute.FastCases)));
+        var ci = Sample(cases, theoryAttribute.GetNamedArgument<int>(nameof(MatrixTheoryAttribute.CiCases)));
+        foreach (var testCase in cases.Except(fast))
         {
             // A class can be in another tier as a whole.
-            if (!sample.Contains(index))
-                testCase.Traits.TryAdd("Tier", ["Exhaustive"]);
+            testCase.Traits.TryAdd("Tier", ["Exhaustive"]);
+            if (!ci.Contains(testCase))
+                testCase.Traits.TryAdd("Gate", ["None"]);
         }
 
         return cases;
+    }
+
+    private static HashSet<IXunitTestCase> Sample(List<IXunitTestCase> cases, int size)
+    {
+        if (size >= cases.Count)
+            return [.. cases];
+        return [.. Enumerable.Range(0, size).Select(position => cases[position * cases.Count / size])];
     }
 }

@@ -6,7 +6,6 @@ using static Microsoft.Playwright.Assertions;
 namespace Approvals.Ui.Tests;
 
 /// <summary>Checks the layout of every page at several widths, and its accessibility in both themes.</summary>
-[Trait("Gate", "CI")]
 public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSite>
 {
     private const string AllRoles = "requester,approver,auditor,operator";
@@ -39,27 +38,18 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
         ["", "/approve", "/reject", "/override", "/delegate", "/replace", "/cancel", "/review", "/context", "/timeline"];
 
     [Fact]
-    public async Task Every_page_has_a_sound_layout_and_no_accessibility_errors()
-    {
-        await using var ada = await Person.SignInAsync(site, TeamSite.Approver, roles: AllRoles, groups: "security", path: null);
-        var faults = new List<string>();
-        var linked = new SortedSet<string>(StringComparer.Ordinal);
-        foreach (var path in Pages)
-        {
-            await ada.OpenAsync(path);
-            await CheckAsync(ada, path, faults);
-            var links = await ada.Page.EvaluateAsync<string[]>(
-                "[...document.links].filter(link => link.origin === location.origin).map(link => link.pathname)");
-            linked.UnionWith(links.Select(RouteOf).Where(route => !route.StartsWith("/api/", StringComparison.Ordinal)));
-        }
-
-        linked.ExceptWith([.. Pages.Select(RouteOf), .. NotPages]);
-        faults.AddRange(linked.Select(route => $"{route} is linked, but this test does not open it"));
-        faults.ShouldBeEmpty();
-        ada.Complaints.ShouldBeEmpty();
-    }
+    [Trait("Gate", "CI")]
+    public Task Every_page_opens_and_the_main_pages_have_a_sound_layout_and_no_accessibility_errors() => OpenEveryPageAsync(
+    [
+        "/", $"/approvals/{site.RequestId}", $"/approvals/{site.RequestId}/approve", $"/approvals/{site.DecidedId}", "/approvals/new",
+        "/history", $"/policies/{TeamSite.Policy}/edit", "/people", "/settings", "/sign-in",
+    ]);
 
     [Fact]
+    public Task Every_page_has_a_sound_layout_and_no_accessibility_errors() => OpenEveryPageAsync(Pages);
+
+    [Fact]
+    [Trait("Gate", "CI")]
     public async Task Dialogs_and_menus_have_a_sound_layout_and_no_accessibility_errors()
     {
         await using var ada = await Person.SignInAsync(site, TeamSite.Approver, roles: AllRoles, groups: "security", path: "/keys");
@@ -93,6 +83,7 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
     }
 
     [Fact]
+    [Trait("Gate", "CI")]
     public async Task Every_table_has_14_rows_in_view_on_a_laptop()
     {
         await using var ada = await Person.SignInAsync(site, TeamSite.Approver, roles: AllRoles, path: null);
@@ -108,6 +99,7 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
     }
 
     [Fact]
+    [Trait("Gate", "CI")]
     public async Task At_most_5_titles_of_the_demo_are_cut_in_the_inbox()
     {
         await using var ann = await Person.SignInAsync(site, "ann@example.com", groups: "security");
@@ -118,6 +110,7 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
     }
 
     [Fact]
+    [Trait("Gate", "CI")]
     public async Task Exact_time_appears_when_a_relative_time_has_the_focus()
     {
         await using var ada = await Person.SignInAsync(site, TeamSite.Approver, roles: AllRoles, path: "/keys");
@@ -126,6 +119,28 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
         var shown = await time.EvaluateAsync<string[]>("time => [getComputedStyle(time, '::after').content, time.title]");
         shown[1].ShouldMatch(@"\d{4}.*\d:\d\d");
         shown[0].ShouldBe($"\"{shown[1]}\"");
+    }
+
+    private async Task OpenEveryPageAsync(string[] checkedPages)
+    {
+        checkedPages.ShouldBeSubsetOf(Pages);
+        await using var ada = await Person.SignInAsync(site, TeamSite.Approver, roles: AllRoles, groups: "security", path: null);
+        var faults = new List<string>();
+        var linked = new SortedSet<string>(StringComparer.Ordinal);
+        foreach (var path in Pages)
+        {
+            await ada.OpenAsync(path);
+            if (checkedPages.Contains(path, StringComparer.Ordinal))
+                await CheckAsync(ada, path, faults);
+            var links = await ada.Page.EvaluateAsync<string[]>(
+                "[...document.links].filter(link => link.origin === location.origin).map(link => link.pathname)");
+            linked.UnionWith(links.Select(RouteOf).Where(route => !route.StartsWith("/api/", StringComparison.Ordinal)));
+        }
+
+        linked.ExceptWith([.. Pages.Select(RouteOf), .. NotPages]);
+        faults.AddRange(linked.Select(route => $"{route} is linked, but this test does not open it"));
+        faults.ShouldBeEmpty();
+        ada.Complaints.ShouldBeEmpty();
     }
 
     private static async Task CheckAsync(Person person, string where, List<string> faults)

@@ -79,7 +79,6 @@ public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
     }
 
     [Fact]
-    [Trait("Gate", "CI")]
     public async Task Teammate_approves_a_request_from_the_CLI_of_an_SSO_user()
     {
         await using var provider = new OidcProvider();

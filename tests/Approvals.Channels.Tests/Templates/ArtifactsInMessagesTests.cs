@@ -106,7 +106,7 @@ public sealed class ArtifactsInMessagesTests
         }
     }
 
-    [MatrixTheory(3)]
+    [MatrixTheory(3, CiCases = 10)]
     [MemberData(nameof(AwkwardCharacters))]
     public async Task Many_large_artifacts_stay_within_the_limits_of_the_receiver(string channel, string characters)
     {

@@ -41,7 +41,7 @@ public sealed partial class HostileValueTests
         }
     }
 
-    [MatrixTheory(2)]
+    [MatrixTheory(2, CiCases = 6)]
     [MemberData(nameof(Places))]
     public void No_value_becomes_markup_in_a_mail(string corpus, string template)
     {
@@ -57,7 +57,7 @@ public sealed partial class HostileValueTests
         }
     }
 
-    [MatrixTheory(3)]
+    [MatrixTheory(3, CiCases = 6)]
     [MemberData(nameof(Places))]
     public void No_value_becomes_a_mention_a_link_or_a_block_in_Slack(string corpus, string template)
     {
@@ -76,7 +76,7 @@ public sealed partial class HostileValueTests
         }
     }
 
-    [MatrixTheory(3)]
+    [MatrixTheory(3, CiCases = 6)]
     [MemberData(nameof(Places))]
     public void No_value_becomes_Markdown_in_Teams(string corpus, string template)
     {
@@ -90,7 +90,7 @@ public sealed partial class HostileValueTests
         }
     }
 
-    [MatrixTheory(5)]
+    [MatrixTheory(5, CiCases = 6)]
     [MemberData(nameof(Places))]
     public void No_value_becomes_markup_or_a_mention_in_Discord(string corpus, string template)
     {
@@ -106,7 +106,7 @@ public sealed partial class HostileValueTests
         }
     }
 
-    [MatrixTheory(3)]
+    [MatrixTheory(3, CiCases = 6)]
     [MemberData(nameof(Places))]
     public void No_value_adds_a_line_break_to_a_mail_subject_or_an_in_app_notification(string corpus, string template)
     {

@@ -36,6 +36,15 @@ public sealed class CommandParityTests
     [Fact]
     [Trait("Tier", "System")]
     [Trait("Gate", "CI")]
+    public async Task Packaged_CLI_passes_the_checks_of_every_command()
+    {
+        await using var peer = await StartPeerAsync();
+
+        await TranscriptAsync(TestedPrograms.PackagedCli, peer.Urls.Single()).ShouldNotThrowAsync();
+    }
+
+    [Fact]
+    [Trait("Tier", "System")]
     public async Task Packaged_CLI_prints_and_stores_the_same_as_the_framework_dependent_build()
     {
         await using var peer = await StartPeerAsync();

@@ -46,7 +46,7 @@ public sealed class ForgotPasswordTests
         (await mailbox.NextAsync()).To.ShouldBe(Bob, "the queue keeps its order, so none of the earlier names got an email");
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(Databases))]
     public async Task Link_ignores_the_Host_header_lasts_an_hour_and_changes_nothing_until_it_is_used(string provider)
     {

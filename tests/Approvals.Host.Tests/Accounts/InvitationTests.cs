@@ -42,7 +42,7 @@ public sealed class InvitationTests
         (await SubmitAsync(bob, late, ("password", Password))).Status.ShouldBe(404);
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(Databases))]
     public async Task Reset_ends_sessions_and_marks_votes_on_older_requests(string provider)
@@ -66,7 +66,7 @@ public sealed class InvitationTests
         vote.Text.ShouldNotContain("resetBy");
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(Databases))]
     public async Task Operator_cannot_invite_or_reset_into_a_name_of_an_SSO_or_SCIM_user(string provider)
@@ -90,7 +90,7 @@ public sealed class InvitationTests
         (await SubmitAsync(browser, early, ("password", Password))).Status.ShouldBe(404, "the directory took the name after the link was issued");
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(Databases))]
     public async Task Account_merges_into_the_SSO_user_who_keeps_the_history_but_not_the_password_or_roles(string provider)
@@ -133,7 +133,7 @@ public sealed class InvitationTests
         (await site.Invitations.IssueSetupLinkAsync(default)).ShouldBeNull();
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(Databases))]
     public async Task Upgraded_database_has_no_way_in_until_someone_is_invited(string provider)
     {

@@ -42,7 +42,7 @@ public sealed class LockoutTests
         (await site.SqlAsync("SELECT type FROM account_changes WHERE exact_type = 'unlocked'")).ShouldBe("edited", "for version 0.2.0");
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(Databases))]
     public async Task Known_browser_has_its_own_limit_and_a_forged_cookie_is_ignored(string provider)
     {

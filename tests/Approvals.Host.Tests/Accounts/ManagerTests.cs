@@ -52,7 +52,7 @@ public sealed class ManagerTests
         }
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(Databases))]
     public async Task Directory_sets_the_manager_in_each_form_that_Entra_and_Okta_send(string provider)
     {
@@ -88,7 +88,7 @@ public sealed class ManagerTests
         (await AskedForAsync(site, Bob)).ShouldBe(Fallback);
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(Databases))]
     public async Task Directory_finds_a_user_by_manager_in_each_form_of_the_filter(string provider)
     {

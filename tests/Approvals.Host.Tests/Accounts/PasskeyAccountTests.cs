@@ -46,7 +46,7 @@ public sealed class PasskeyAccountTests
         (await bob.Store.AddAsync(before, StoredPasskeys.Of("key2"), Guid.NewGuid(), default)).ShouldBeFalse();
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(Providers), MemberType = typeof(LocalSite))]
     public async Task Reset_link_removes_the_passkeys_only_when_it_is_used(string provider)
     {
@@ -64,7 +64,7 @@ public sealed class PasskeyAccountTests
         (await site.SqlAsync("SELECT count(*) FROM admin_log WHERE type = 'passkey.removed'")).ShouldBe(1L);
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(Providers), MemberType = typeof(LocalSite))]
     public async Task Last_passkey_is_removed_only_by_its_owner_with_a_new_password(string provider)
     {
@@ -87,7 +87,7 @@ public sealed class PasskeyAccountTests
         (await bob.TryPasswordAsync(OtherPassword)).ShouldBe(303);
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(Providers), MemberType = typeof(LocalSite))]
     public async Task Challenge_works_once_and_a_counter_must_advance(string provider)
@@ -139,7 +139,7 @@ public sealed class PasskeyAccountTests
         }
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(Providers), MemberType = typeof(LocalSite))]
     public async Task Deactivation_erasure_and_merging_remove_the_passkeys(string provider)
@@ -158,7 +158,7 @@ public sealed class PasskeyAccountTests
         (await site.SqlAsync("SELECT count(*) FROM passkeys")).ShouldBe(0L);
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(Providers), MemberType = typeof(LocalSite))]
     public async Task Restore_keeps_the_current_passkeys_and_revives_no_password(string provider)

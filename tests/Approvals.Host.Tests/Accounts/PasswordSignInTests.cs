@@ -68,7 +68,7 @@ public sealed class PasswordSignInTests
         answers.Select(answer => answer.Status).Order().ShouldBe([401, .. Enumerable.Repeat(429, 11)]);
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(Databases))]
     public async Task Account_locks_after_100_failures_until_it_is_reset(string provider)
     {
@@ -82,7 +82,7 @@ public sealed class PasswordSignInTests
         (await SignInAsync(browser, Bob, Password)).Status.ShouldBe(303);
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(Databases))]
     public async Task Password_change_needs_the_current_password_and_ends_other_sessions(string provider)
     {

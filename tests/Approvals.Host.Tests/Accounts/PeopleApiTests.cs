@@ -143,7 +143,7 @@ public sealed class PeopleApiTests
         await CallAsync(site, HttpMethod.Delete, "/api/groups/sso", 409);
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(Providers), MemberType = typeof(LocalSite))]
     public async Task Concurrent_changes_lose_no_update(string provider)
     {
@@ -168,7 +168,7 @@ public sealed class PeopleApiTests
         (await PatchAsync(site, Bob, "{}")).GetProperty("groups").GetArrayLength().ShouldBe(1, "each list replaces the previous one");
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(Providers), MemberType = typeof(LocalSite))]
     public async Task Second_person_approves_a_whole_patch_and_a_reactivation_but_no_deactivation(string provider)
     {

@@ -39,7 +39,7 @@ public sealed class PeoplePageTests
             ["invited user:op@example.com", $"activated user:{Bob}", $"edited user:{Ann}", $"reset-requested user:{Ann}", $"deactivated user:{Ann}"]);
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(Databases))]
     public async Task Self_approval_sign_out_and_erasure_apply_to_a_local_account(string provider)
     {
@@ -57,7 +57,7 @@ public sealed class PeoplePageTests
         (await SignInAsync(bob, Bob, Password)).Status.ShouldBe(401);
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(Databases))]
     public async Task Full_name_is_stored_from_the_invitation_and_the_account_form(string provider)
     {

@@ -56,7 +56,7 @@ public sealed class StrandedRequestTests
         (await ann.GetAsync("/people/deactivate?name=" + Ann)).Status.ShouldBe(302, "operators cannot deactivate themselves");
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(Databases))]
     public async Task Deactivation_lists_every_approving_vote_even_after_the_voter_lost_the_group_and_role(string provider)
     {

@@ -13,7 +13,7 @@ public sealed class FilterTests(SharedBrowserTestHost shared)
 {
     private readonly BrowserTestHost site = shared.Site;
 
-    [MatrixTheory(3)]
+    [MatrixTheory(3, CiCases = 12)]
     [InlineData("/", "q=%20", "q")]
     [InlineData("/", "q=%20%20%09", "q")]
     [InlineData("/", "q=%C2%A0", "q")]

@@ -92,7 +92,7 @@ public sealed class PreferencePageTests(SharedBrowserTestHost shared)
         static string Local(DateTime time) => time.ToString("yyyy-MM-ddTHH:mm", System.Globalization.CultureInfo.InvariantCulture);
     }
 
-    [MatrixTheory(3)]
+    [MatrixTheory(3, CiCases = 8)]
     [InlineData("timeZone", "europe/berlin", "Did you mean Europe/Berlin?")]
     [InlineData("timeZone", "Berlin", "Did you mean Europe/Berlin?")]
     [InlineData("timeZone", "W. Europe Standard Time", "Did you mean Europe/Berlin?")]

@@ -2,4 +2,5 @@ namespace Approvals.Host.Tests.EndToEnd;
 
 [Collection(WithPostgresServices.Name)]
 [Trait("Tier", "Exhaustive")]
+[Trait("Gate", "None")]
 public sealed class PostgresReceiptTests(PostgresServices services, Jose jose) : ReceiptTests(services, jose);

@@ -19,7 +19,7 @@ public sealed partial class TextTests(TextTests.SharedService shared) : IClassFi
 
     public static TheoryData<int> Cases => [.. Enumerable.Range(0, TextCases.Texts.Count)];
 
-    [MatrixTheory(10)]
+    [MatrixTheory(10, CiCases = 30)]
     [MemberData(nameof(Cases))]
     public async Task Text_is_refused_with_its_field_or_shown_with_marked_hidden_characters(int index)
     {

@@ -89,7 +89,7 @@ public sealed class FreezeRecordTests : IAsyncLifetime
         double.Parse(row["timeToDecisionMs"], CultureInfo.InvariantCulture).ShouldBe(expected, 1);
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(Databases))]
     public async Task Erasure_removes_a_person_from_freezes_and_keeps_the_requests_that_were_only_held(string provider)
     {

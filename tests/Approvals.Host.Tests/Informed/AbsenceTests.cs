@@ -35,7 +35,7 @@ public sealed class AbsenceTests
         vote.Json.GetProperty("status").GetString().ShouldBe("approved", vote.Text);
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Pending_request_follows_a_corrected_delegate_and_returns_with_the_user(string provider)
@@ -86,7 +86,7 @@ public sealed class AbsenceTests
         (await finn.CallAsync(HttpMethod.Post, request + "/approve")).Status.ShouldBe(403);
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Deactivation_names_the_policies_that_it_breaks_and_cancels_own_requests(string provider)

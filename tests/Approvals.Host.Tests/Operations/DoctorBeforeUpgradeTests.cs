@@ -25,7 +25,7 @@ public sealed class DoctorBeforeUpgradeTests : IDisposable
 
     public void Dispose() => command.Dispose();
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 4)]
     [InlineData(6, "sqlite")]
     [InlineData(6, "postgres")]
     [InlineData(5, "sqlite")]

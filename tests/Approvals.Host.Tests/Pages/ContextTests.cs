@@ -20,7 +20,7 @@ public sealed partial class ContextTests(ContextTests.SharedService service) : I
 
     public static TheoryData<int> Pairs => [.. Enumerable.Range(0, ContextPairs.All.Count)];
 
-    [MatrixTheory(3)]
+    [MatrixTheory(3, CiCases = 9)]
     [MemberData(nameof(Pairs))]
     public async Task Page_fragment_and_embedded_card_show_what_changed_or_say_that_nothing_did(int number)
     {

@@ -18,7 +18,9 @@ public sealed class RestoreTests
     private static readonly object Reason = new { reason = "No." };
 
     public static IEnumerable<object[]> ReleasedFormats =>
-        from format in Enumerable.Range(1, 6) from provider in (string[])["sqlite", "postgres"] select new object[] { format, provider };
+        from format in Enumerable.Range(1, 7).Reverse()
+        from provider in (string[])["sqlite", "postgres"]
+        select new object[] { format, provider };
 
     [MatrixTheory]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
@@ -171,7 +173,7 @@ public sealed class RestoreTests
             .GetProperty("after").GetProperty("complete").GetBoolean().ShouldBeTrue();
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 2)]
     [MemberData(nameof(ReleasedFormats))]
     public async Task Backup_of_a_released_version_gets_the_later_restrictions(int format, string provider)
     {

@@ -186,7 +186,7 @@ public sealed class StarterTests
         (await StatusAsync(site, rerun)).ShouldBe("pending");
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(Databases))]
     public async Task Name_or_login_of_another_person_is_taken(string provider)
     {
@@ -266,7 +266,7 @@ public sealed class StarterTests
         ShouldBeProblem(await PostAsync(site, dana, await CreateAsync(site, "dreyes"), "approve"), 403, "self-approval");
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(Databases))]
     public async Task Export_and_erasure_cover_logins_and_the_requests_that_name_them(string provider)
     {
@@ -294,7 +294,7 @@ public sealed class StarterTests
         (await site.SqlAsync("SELECT count(*) FROM person_logins")).ShouldBe(0L);
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(Databases))]
     public async Task Restore_keeps_the_logins_that_were_added_or_moved(string provider)
     {

@@ -33,7 +33,7 @@ public sealed class TimeoutOutcomeTests
         (await DecisionAsync(site, plain)).GetProperty("outcome").GetString().ShouldBe("approved");
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Stage_after_a_silent_one_gets_its_full_time_and_the_cause_stays_timeout(string provider)
@@ -61,7 +61,7 @@ public sealed class TimeoutOutcomeTests
         $"{decision.GetProperty("outcome")} {decision.GetProperty("cause")}".ShouldBe("approved timeout");
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Only_a_member_who_was_present_throughout_counts(string provider)

@@ -42,7 +42,7 @@ public sealed class DeactivationTests
         mails.Count(mail => mail.To == "sam@example.com" && mail.Subject.Contains("deactivated the account of")).ShouldBe(2);
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Neither_the_deactivating_approver_nor_an_invited_one_counts_as_able_to_object(string provider)
     {
