@@ -4,6 +4,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 namespace Approvals.Host.Tests.Accounts;
 
 /// <summary>Where pages offer, explain and require passkeys.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class PasskeyPageTests
 {
     private const string Ann = "ann@example.com";
@@ -42,7 +43,6 @@ public sealed class PasskeyPageTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Invitation_offers_a_passkey_and_the_first_one_invites_a_second()
     {
         await using var site = await StartAsync("sqlite", ("PublicUrl", Origin));
@@ -64,7 +64,6 @@ public sealed class PasskeyPageTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Removing_one_of_several_passkeys_signs_out_other_browsers_and_terminals()
     {
         await using var site = await StartAsync("sqlite", ("PublicUrl", Origin));
@@ -85,7 +84,6 @@ public sealed class PasskeyPageTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Old_sign_in_is_confirmed_before_the_device_creates_a_passkey()
     {
         await using var site = await StartAsync("sqlite", ("PublicUrl", Origin));
@@ -104,7 +102,6 @@ public sealed class PasskeyPageTests
     }
 
     [Theory]
-    [Trait("Tier", "Exhaustive")]
     [InlineData("http://approvals.example.com", "PublicUrl uses plain HTTP")]
     [InlineData("http://127.0.0.1", "PublicUrl has an IP address")]
     public async Task Pages_say_why_browsers_refuse_passkeys(string publicUrl, string reason)
@@ -118,7 +115,6 @@ public sealed class PasskeyPageTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Challenges_are_limited_and_only_for_pages_at_the_public_URL()
     {
         await using var site = await StartAsync("sqlite", ("PublicUrl", Origin), ("RateLimits:SignInsPerMinute", "2"));

@@ -6,6 +6,7 @@ using Microsoft.IdentityModel.Tokens;
 
 namespace Approvals.Host.Tests.Auth;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class AuthorityTokenTests : IAsyncLifetime
 {
     private readonly ManualTime time = new();

@@ -6,6 +6,7 @@ namespace Approvals.Host.Tests.Browser;
 
 /// <summary>The security headers of the responses.</summary>
 [Collection(WithBrowserTestHost.Name)]
+[Trait("Tier", "Exhaustive")]
 public sealed class HeaderTests(SharedBrowserTestHost shared)
 {
     private readonly BrowserTestHost site = shared.Site;
@@ -17,7 +18,6 @@ public sealed class HeaderTests(SharedBrowserTestHost shared)
     ];
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Every_response_forbids_content_sniffing_framing_and_inline_scripts()
     {
         using var ann = await site.SignedInAsync("ann@company.com", "requester, approver, auditor, operator");

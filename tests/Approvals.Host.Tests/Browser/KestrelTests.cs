@@ -9,6 +9,7 @@ namespace Approvals.Host.Tests.Browser;
 
 /// <summary>What depends on the real server, because the server in memory of other tests has no limits and no HTTP/2.</summary>
 [Collection(WithBrowserTestHost.Name)]
+[Trait("Tier", "Exhaustive")]
 public sealed class KestrelTests(SharedBrowserTestHost shared)
 {
     [Fact]

@@ -7,6 +7,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Browser;
 
 /// <summary>Two tabs save the settings at the same moment.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class PreferenceRaceTests
 {
     private const string OtherZone = "Asia/Kathmandu";

@@ -6,6 +6,7 @@ using Approvals.Host.Tests.Support;
 namespace Approvals.Host.Tests.EndToEnd;
 
 /// <summary>Compares responses with a golden file, for those requests that need the whole service.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class AnswerTests : IAsyncLifetime
 {
     private static readonly User Root = User.Of("root@company.com", ["operator", "requester"]);

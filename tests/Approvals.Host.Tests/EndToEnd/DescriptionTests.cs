@@ -7,6 +7,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.EndToEnd;
 
 /// <summary>Compares the OpenAPI document with the running service: the responses of every operation must match their schemas.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class DescriptionTests(SqliteServices services) : IClassFixture<SqliteServices>, IAsyncLifetime
 {
     /// <summary>Signals all sessions first and then waits for them together, because pg_terminate_backend would wait 100 ms for each one.</summary>
@@ -41,12 +42,10 @@ public sealed class DescriptionTests(SqliteServices services) : IClassFixture<Sq
     public Task DisposeAsync() => Task.CompletedTask;
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public Task OpenApi_schema_matches_the_response_of_every_operation() => CallEveryOperationAsync();
 
     /// <summary>So does PostgreSQL when it restarts or limits the time of idle sessions, and the caller must not notice.</summary>
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Every_operation_succeeds_right_after_PostgreSQL_has_ended_all_sessions()
     {
         var database = await PreparedDatabase.OnPostgresAsync();
@@ -168,7 +167,6 @@ public sealed class DescriptionTests(SqliteServices services) : IClassFixture<Sq
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public void OpenApi_examples_match_their_schemas()
     {
         described.Examples.Count.ShouldBeGreaterThan(10);

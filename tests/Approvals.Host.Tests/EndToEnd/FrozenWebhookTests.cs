@@ -5,6 +5,7 @@ using Approvals.Testing;
 
 namespace Approvals.Host.Tests.EndToEnd;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class FrozenWebhookTests
 {
     private static readonly User Root = User.Of("root", ["operator", "requester"]);

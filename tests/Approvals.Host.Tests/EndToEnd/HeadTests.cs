@@ -5,6 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.EndToEnd;
 
 /// <summary>HTTP HEAD requests to every route of the service.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class HeadTests(SqliteServices services) : IClassFixture<SqliteServices>, IAsyncLifetime
 {
     private static readonly User Ci = User.Of("ci@company.com", ["requester"]);
@@ -18,7 +19,6 @@ public sealed class HeadTests(SqliteServices services) : IClassFixture<SqliteSer
     public Task DisposeAsync() => Task.CompletedTask;
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task HEAD_returns_the_same_status_and_headers_as_GET_without_a_body()
     {
         var paths = Routes("GET").Select(PathOf).Distinct(StringComparer.Ordinal).ToList();

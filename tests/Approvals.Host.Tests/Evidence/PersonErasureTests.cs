@@ -10,6 +10,7 @@ using static Approvals.Host.Tests.Evidence.EvidenceSite;
 namespace Approvals.Host.Tests.Evidence;
 
 /// <summary>Erasing a person destroys no more evidence than it must.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class PersonErasureTests(EvidenceSite site) : IClassFixture<EvidenceSite>
 {
     private static readonly string Root = TokenOf("root", "operator");
@@ -67,7 +68,6 @@ public sealed class PersonErasureTests(EvidenceSite site) : IClassFixture<Eviden
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Administration_request_shows_how_many_requests_are_erased()
     {
         var admin = new AdminSite();
@@ -104,7 +104,6 @@ public sealed class PersonErasureTests(EvidenceSite site) : IClassFixture<Eviden
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Request_under_a_legal_hold_is_erased_when_the_hold_ends()
     {
         await using var held = await LocalSite.StartAsync("sqlite", ("Retention:Minimum", "30d"));

@@ -4,6 +4,7 @@ using Approvals.Testing;
 
 namespace Approvals.Host.Tests.GitHub;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class FrozenDeploymentTests(GitHubSite site) : DeploymentScenario(site)
 {
     private string? freeze;

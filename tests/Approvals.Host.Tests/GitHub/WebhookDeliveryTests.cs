@@ -5,6 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.GitHub;
 
 /// <summary>Which webhook deliveries the service accepts, and which it fetches again.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class WebhookDeliveryTests(GitHubSite site) : IClassFixture<GitHubSite>
 {
     private static readonly User Root = User.Of("root@company.com", ["operator"]);
@@ -37,7 +38,6 @@ public sealed class WebhookDeliveryTests(GitHubSite site) : IClassFixture<GitHub
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Unsigned_delivery_is_rejected_when_the_secret_is_empty()
     {
         await using var github = await FakeGitHub.StartAsync();

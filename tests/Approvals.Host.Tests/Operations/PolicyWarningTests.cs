@@ -9,6 +9,7 @@ using Approvals.Host.Tests.Support;
 namespace Approvals.Host.Tests.Operations;
 
 /// <summary>The warnings about named policies, in <c>doctor</c> and on the policy page.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class PolicyWarningTests : IDisposable
 {
     private const string ObjectId = "0f8fad5b-d9cb-469f-a165-70867728950e";
@@ -56,7 +57,6 @@ public sealed class PolicyWarningTests : IDisposable
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Condition_on_a_group_gets_a_warning_until_the_group_is_known()
     {
         const string Warning = "which is not a known group";
@@ -72,7 +72,6 @@ public sealed class PolicyWarningTests : IDisposable
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Lookup_gets_a_warning_until_a_group_has_its_prefix()
     {
         const string Warning = "but no known group does";

@@ -6,6 +6,7 @@ using Microsoft.Data.Sqlite;
 
 namespace Approvals.Host.Tests.Operations;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class UpgradeTests : IDisposable
 {
     private static readonly User Ann = User.Of("ann@example.com", ["approver"]);

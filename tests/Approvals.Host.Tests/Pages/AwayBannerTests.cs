@@ -4,6 +4,7 @@ using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Pages;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class AwayBannerTests
 {
     private const string End = "/settings/absence/end";
@@ -31,7 +32,6 @@ public sealed class AwayBannerTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Planned_absence_has_no_banner_and_survives_an_outdated_one()
     {
         await using var site = await LocalSite.StartAsync("sqlite");

@@ -5,6 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Pages;
 
 /// <summary>Freezes and start times on the pages, without JavaScript.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class FreezePageTests : IAsyncLifetime
 {
     private LocalSite site = null!;

@@ -6,6 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Pages;
 
 /// <summary>The review view shows every artifact as numbered lines, with an index, on pages of a bounded size.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class ReviewViewTests(ContextTests.SharedService service) : IClassFixture<ContextTests.SharedService>
 {
     private const string Patch = """
@@ -128,7 +129,6 @@ public sealed class ReviewViewTests(ContextTests.SharedService service) : IClass
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Many_lines_are_divided_into_pages_and_a_link_finds_its_page()
     {
         var page = await AskAsync(new { log = string.Concat(Enumerable.Repeat("x\n", 25_000)) });

@@ -7,6 +7,7 @@ namespace Approvals.Host.Tests.Runs;
 
 /// <summary>What a workload entry handles without further settings.</summary>
 [Collection(WithSqlitePipeline.Name)]
+[Trait("Tier", "Exhaustive")]
 public sealed class ShortestEntryTests(SqlitePipeline pipeline)
 {
     private static readonly object IsMain = new { claim = "/ref", op = "eq", value = "refs/heads/main" };

@@ -12,6 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Silence;
 
 /// <summary>What pages and messages say about a request that approves on timeout, before and after its deadline.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed partial class ForecastTests
 {
     private const string Ann = "ann@example.com";
@@ -49,7 +50,6 @@ public sealed partial class ForecastTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Every_place_says_whether_the_deadline_approves_or_opens_the_next_stage()
     {
         await using var site = BrowserTestHost.Start(Scim);
@@ -67,7 +67,6 @@ public sealed partial class ForecastTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Person_whose_silence_passed_a_stage_can_only_reject_and_the_decision_names_both_causes()
     {
         await using var site = BrowserTestHost.Start(Scim);

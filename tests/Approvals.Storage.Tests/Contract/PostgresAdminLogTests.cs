@@ -6,6 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Contract;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresAdminLogTests : AdminLogContract
 {
     [Fact]

@@ -2,6 +2,7 @@ using Approvals.Storage.Tests.Support;
 
 namespace Approvals.Storage.Tests.Contract;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresKnownPeopleTests : KnownPeopleContract
 {
     protected override string TwoHoursEarlier => "seen_at - interval '2 hours'";

@@ -6,6 +6,7 @@ using Npgsql;
 
 namespace Approvals.Storage.Tests.Contract;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresPersonalDataTests : PersonalDataContract
 {
     protected override string Old => "now() - interval '100 days'";

@@ -2,6 +2,7 @@ using Approvals.Storage.Tests.Support;
 
 namespace Approvals.Storage.Tests.Contract;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresRetentionTests : RetentionContract
 {
     protected override string Old => "now() - interval '100 days'";

@@ -6,6 +6,7 @@ using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Auth.Workloads;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class ShortestEntrySettingsTests(WorkloadIssuers issuers) : IClassFixture<WorkloadIssuers>
 {
     [Theory]
@@ -63,7 +64,6 @@ public sealed class ShortestEntrySettingsTests(WorkloadIssuers issuers) : IClass
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Issuer_that_is_down_after_a_restart_makes_jobs_retry()
     {
         using var issuer = new LocalIssuer($"http://127.0.0.1:{Ports.Free()}");
