@@ -6,6 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests;
 
 /// <summary><c>status</c>, <c>comment</c>, <c>show --web</c>, lists and the log of <c>run</c>. Older servers are scripted.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class EverydayCommandTests(RealService service) : IClassFixture<RealService>
 {
     private const string Pending = "GET /api/approvals/pending";

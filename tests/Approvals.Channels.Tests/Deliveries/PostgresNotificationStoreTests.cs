@@ -2,4 +2,5 @@ using Approvals.Storage;
 
 namespace Approvals.Channels.Tests.Deliveries;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresNotificationStoreTests() : NotificationStoreTests(DatabaseOptions.Postgres);

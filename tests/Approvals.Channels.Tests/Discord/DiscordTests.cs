@@ -168,6 +168,7 @@ public sealed class DiscordTests : IAsyncLifetime
     }
 
     [Theory]
+    [Trait("Tier", "Exhaustive")]
     [InlineData("<&>👩‍👩‍👧‍👦")]
     [InlineData("*")]
     [InlineData("[a](https://example.com/a/long/address) ")]

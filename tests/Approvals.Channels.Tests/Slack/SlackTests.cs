@@ -137,6 +137,7 @@ public sealed class SlackTests : IAsyncLifetime
     }
 
     [MatrixTheory(2)]
+    [Trait("Tier", "Exhaustive")]
     [InlineData(200, "block_mismatch", null)]
     [InlineData(200, "cant_update_message", null)]
     [InlineData(200, "edit_window_closed", null)]
@@ -176,6 +177,7 @@ public sealed class SlackTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Card_loses_its_buttons_also_when_the_operators_template_of_the_decision_has_no_rich_text()
     {
         var folder = Directory.CreateTempSubdirectory("approvals-templates-").FullName;
@@ -371,6 +373,7 @@ public sealed class SlackTests : IAsyncLifetime
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Long_texts_stay_within_the_limits_of_Slack()
     {
         var wide = new string('<', 200);

@@ -24,6 +24,7 @@ public sealed class ThreeValuedTests
     ];
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public void Expression_approves_exactly_where_a_naive_judge_says_yes()
     {
         var tried = new Dictionary<Answer, int> { [Answer.No] = 0, [Answer.Unknown] = 0, [Answer.Yes] = 0 };

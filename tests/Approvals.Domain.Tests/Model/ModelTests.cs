@@ -14,6 +14,7 @@ namespace Approvals.Domain.Tests.Model;
 /// </summary>
 /// <remarks>ShouldAllBe is not used here, because it compiles an expression at every call, which took most of the time.</remarks>
 [Trait("Kind", "Property")]
+[Trait("Tier", "Exhaustive")]
 public sealed class ModelTests
 {
     [Fact]

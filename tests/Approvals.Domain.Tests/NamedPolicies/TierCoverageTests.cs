@@ -56,6 +56,7 @@ public sealed class TierCoverageTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public void Random_auto_approval_without_a_warning_never_bypasses_a_stage()
     {
         var random = new Random(2);

@@ -72,6 +72,7 @@ public sealed class RoutingTests
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public void Lists_that_need_too_many_comparisons_are_unknown()
     {
         var comparisons = string.Join(',', Enumerable.Repeat("""{"path":"","op":"eq","value":1}""", 150));

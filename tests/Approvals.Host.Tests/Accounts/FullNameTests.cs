@@ -3,13 +3,13 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 
 namespace Approvals.Host.Tests.Accounts;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class FullNameTests
 {
     private const string Bob = "bob@example.com";
     private const string Shown = "Bob Stone (bob@example.com)";
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Notifications_deliveries_and_policy_changes_show_full_names()
     {
         await using var site = await StartAsync("sqlite", new Mailbox());

@@ -15,6 +15,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 namespace Approvals.Host.Tests.Accounts;
 
 /// <summary>How passkeys affect the rest of an account: its password, links, records and backups.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class PasskeyAccountTests
 {
     private const string Ann = "ann@example.com";
@@ -88,7 +89,6 @@ public sealed class PasskeyAccountTests
     }
 
     [MatrixTheory(CiCases = 1)]
-    [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(Providers), MemberType = typeof(LocalSite))]
     public async Task Challenge_works_once_and_a_counter_must_advance(string provider)
     {
@@ -109,7 +109,6 @@ public sealed class PasskeyAccountTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Changes_of_the_password_and_passkeys_are_logged_emailed_and_exported()
     {
         await using var site = await StartAsync("sqlite", mailbox);
@@ -140,7 +139,6 @@ public sealed class PasskeyAccountTests
     }
 
     [MatrixTheory(CiCases = 1)]
-    [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(Providers), MemberType = typeof(LocalSite))]
     public async Task Deactivation_erasure_and_merging_remove_the_passkeys(string provider)
     {
@@ -159,7 +157,6 @@ public sealed class PasskeyAccountTests
     }
 
     [MatrixTheory(CiCases = 1)]
-    [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(Providers), MemberType = typeof(LocalSite))]
     public async Task Restore_keeps_the_current_passkeys_and_revives_no_password(string provider)
     {
@@ -190,7 +187,6 @@ public sealed class PasskeyAccountTests
     }
 
     [MatrixTheory]
-    [Trait("Tier", "Exhaustive")]
     [InlineData("sqlite", "Sqlite")]
     [InlineData("postgres", "Postgres")]
     public async Task Undo_script_leaves_no_password_for_Forgot_password_to_replace(string provider, string folder)
@@ -207,7 +203,6 @@ public sealed class PasskeyAccountTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task No_passkey_is_added_while_an_older_node_is_up()
     {
         await using var site = await StartAsync("postgres");
@@ -224,7 +219,6 @@ public sealed class PasskeyAccountTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Doctor_fails_if_the_passkeys_do_not_work_at_the_public_URL()
     {
         await using var site = await StartAsync("sqlite");

@@ -6,6 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Browser;
 
 /// <summary>How many connections one address may have open.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class ConnectionLimitTests
 {
     private static readonly IPAddress Other = IPAddress.Parse("127.0.0.2");
@@ -27,7 +28,6 @@ public sealed class ConnectionLimitTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Known_proxy_may_have_more_connections_than_one_address()
     {
         await using var site = BrowserTestHost.Start(("Connections:LimitPerAddress", "1"), ("Proxies:Known", "127.0.0.1"));

@@ -8,6 +8,7 @@ namespace Approvals.Host.Tests.Browser;
 
 /// <summary>The session cookie: its attributes, its lifetime and the requests that may use it.</summary>
 [Collection(WithBrowserTestHost.Name)]
+[Trait("Tier", "Exhaustive")]
 public sealed class SessionTests(SharedBrowserTestHost shared)
 {
     private readonly BrowserTestHost site = shared.Site;
@@ -30,7 +31,6 @@ public sealed class SessionTests(SharedBrowserTestHost shared)
     private static string Padded(string url) => url.Replace('-', '+').Replace('_', '/') + new string('=', (4 - url.Length % 4) % 4);
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task HTTPS_cookie_is_secure_and_bound_to_the_host()
     {
         await using var own = BrowserTestHost.Start(("PublicUrl", "https://approvals.example.com"));
@@ -99,7 +99,6 @@ public sealed class SessionTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task A_session_ends_after_eight_hours()
     {
         await using var own = BrowserTestHost.Start();
@@ -111,7 +110,6 @@ public sealed class SessionTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Session_changes_policies_only_within_ten_minutes_of_the_sign_in()
     {
         await using var own = BrowserTestHost.Start();
@@ -202,7 +200,6 @@ public sealed class SessionTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Session_is_valid_on_every_node_and_its_copied_cookie_on_none_after_signing_out()
     {
         var database = await PreparedDatabase.OnPostgresAsync();

@@ -6,6 +6,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 namespace Approvals.Host.Tests.Browser;
 
 /// <summary>A form that needs a recent sign-in asks for one, and then completes with what was typed.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class SignInAgainTests
 {
     private const string Ann = "ann@example.com";
@@ -40,7 +41,6 @@ public sealed class SignInAgainTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Prompt_needs_the_form_token_stays_on_this_site_and_never_shows_the_password()
     {
         await using var site = await StartAsync("sqlite");
@@ -59,7 +59,6 @@ public sealed class SignInAgainTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Administration_device_and_out_of_office_forms_ask_and_then_complete()
     {
         await using var site = await StartAsync("sqlite");
@@ -94,7 +93,6 @@ public sealed class SignInAgainTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Policy_asks_before_approving_delegating_overriding_and_any_vote_of_a_batch()
     {
         await using var site = new LocalSite(BrowserTestHost.StartOn(await PreparedDatabase.OnPostgresAsync()));

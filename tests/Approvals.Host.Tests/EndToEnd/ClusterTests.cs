@@ -8,6 +8,7 @@ using Microsoft.Extensions.Options;
 namespace Approvals.Host.Tests.EndToEnd;
 
 /// <summary>Two nodes in this process, on one PostgreSQL database. A test that drains or stops a node starts a third one.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class ClusterTests(PostgresServices services) : IClassFixture<PostgresServices>, IAsyncLifetime
 {
     private static readonly User Operator = User.Of("root", ["operator"]);

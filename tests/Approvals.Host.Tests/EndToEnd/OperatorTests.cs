@@ -4,6 +4,7 @@ using Approvals.Testing;
 
 namespace Approvals.Host.Tests.EndToEnd;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class OperatorTests(OperatorTests.RunningService running) : IClassFixture<OperatorTests.RunningService>
 {
     private static readonly User Operator = User.Of("op@example.com", ["operator"]);

@@ -16,6 +16,7 @@ using static Approvals.Host.Tests.Evidence.EvidenceSite;
 namespace Approvals.Host.Tests.Evidence;
 
 /// <summary>An auditor reads the administration log, people and keys, and reconciles a period.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class AuditorTests(EvidenceSite site) : IClassFixture<EvidenceSite>
 {
     private static readonly string Olivia = TokenOf("olivia", "operator", "requester");
@@ -190,7 +191,6 @@ public sealed class AuditorTests(EvidenceSite site) : IClassFixture<EvidenceSite
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Signed_log_stays_valid_when_a_person_is_erased()
     {
         (await site.JoinAsync(Olivia, "erin", ["approver"], "sales")).Dispose();

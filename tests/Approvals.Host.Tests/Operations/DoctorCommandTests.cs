@@ -19,6 +19,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Host.Tests.Operations;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class DoctorCommandTests : IAsyncLifetime
 {
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-doctor-").FullName;
@@ -77,7 +78,6 @@ public sealed class DoctorCommandTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task GitHub_app_that_cannot_answer_is_reported()
     {
         await using var github = await FakeGitHub.StartAsync();

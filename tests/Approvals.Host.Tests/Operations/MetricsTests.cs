@@ -8,6 +8,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Operations;
 
 [Collection(TelemetryCollection.Name)]
+[Trait("Tier", "Exhaustive")]
 public sealed partial class MetricsTests(MetricsTests.Node node) : IClassFixture<MetricsTests.Node>
 {
     private static readonly User Ci = User.Of("ci", ["requester"]);

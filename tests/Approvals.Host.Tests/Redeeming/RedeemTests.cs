@@ -8,6 +8,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Redeeming;
 
 /// <summary>The exchange of approvals for tokens, on two nodes.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class RedeemTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemTests.Nodes>
 {
     private const string Issuer = "https://approvals.company.com/gate";
@@ -159,7 +160,6 @@ public sealed class RedeemTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemT
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Policy_with_redeemCauses_is_not_saved_while_a_node_that_would_ignore_the_field_is_running()
     {
         var database = await PreparedDatabase.OnPostgresAsync();
@@ -205,7 +205,6 @@ public sealed class RedeemTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemT
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Token_that_has_ended_is_not_given_again()
     {
         var time = new MovableTime();
@@ -220,7 +219,6 @@ public sealed class RedeemTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemT
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Service_without_a_key_file_says_that_it_gives_no_tokens()
     {
         await using var service = new Service("sqlite", null, [.. nodes.Settings.Where(setting => setting.Key != "DataProtection:KeyFile")]);
@@ -236,7 +234,6 @@ public sealed class RedeemTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemT
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task No_token_is_issued_after_a_revocation_was_acknowledged()
     {
         await Policies.PutAsync(nodes.One.Services, "race", Document);

@@ -9,6 +9,7 @@ using Microsoft.Extensions.Logging;
 namespace Approvals.Host.Tests.Restoring;
 
 /// <summary>After a restore without the previous database, nothing from before it starts anything by itself.</summary>
+[Trait("Tier", "Exhaustive")]
 public sealed class IncompleteRestoreTests : IDisposable
 {
     private static readonly string Root = LocalSite.Operator;
@@ -69,7 +70,6 @@ public sealed class IncompleteRestoreTests : IDisposable
     }
 
     [MatrixTheory]
-    [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Sessions_and_links_expire(string provider)
     {
@@ -89,7 +89,6 @@ public sealed class IncompleteRestoreTests : IDisposable
     }
 
     [MatrixTheory]
-    [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Lost_freeze_is_reported(string provider)
     {
@@ -111,7 +110,6 @@ public sealed class IncompleteRestoreTests : IDisposable
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Approved_administration_request_cannot_be_applied()
     {
         await using var server = new RestoredSite("sqlite", ("Approvals:Admin:Approvers", "user:sam@example.com"));
@@ -126,7 +124,6 @@ public sealed class IncompleteRestoreTests : IDisposable
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Webhook_that_was_waiting_does_not_say_approved()
     {
         await using var receiver = await WebhookSink.StartAsync();
@@ -148,7 +145,6 @@ public sealed class IncompleteRestoreTests : IDisposable
     }
 
     [MatrixTheory]
-    [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Server_log_has_every_restriction_and_no_free_text(string provider)
     {

@@ -1,5 +1,3 @@
-using Approvals.Testing;
-
 namespace Approvals.Samples.Tests.Conformance;
 
 /// <summary>Every consumer plays every scenario against one real server.</summary>
@@ -14,7 +12,8 @@ public sealed class ConformanceTests(ConformanceServer server)
 
     public static TheoryData<string> ResumingConsumers => ClassNames(consumer => consumer.Resumes);
 
-    [MatrixTheory(2)]
+    [Theory]
+    [Trait("Tier", "Exhaustive")]
     [MemberData(nameof(FastConsumers))]
     public Task Consumer_acts_only_while_its_approval_holds(string consumer) => VerifyAsync(consumer);
 

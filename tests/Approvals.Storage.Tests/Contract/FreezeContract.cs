@@ -161,6 +161,7 @@ public abstract class FreezeContract : JournalContract
     }
 
     [Fact]
+    [Trait("Tier", "Exhaustive")]
     public async Task Rebuild_restores_the_row_of_a_ready_request()
     {
         var freeze = await Store.FreezeAllAsync();

@@ -2,6 +2,7 @@ using Approvals.Storage.Tests.Support;
 
 namespace Approvals.Storage.Tests.Contract;
 
+[Trait("Tier", "Exhaustive")]
 public sealed class PostgresRowsTests : RowsContract
 {
     protected override async Task<Database> NewDatabaseAsync() => await PostgresDatabaseOf.EmptyAsync();
