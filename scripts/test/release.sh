@@ -1,10 +1,10 @@
 # shellcheck shell=bash
 # Sourced by ./test and .ci/run. Provides the release files of the working tree and the servers of earlier releases.
 
-# package_release FOLDER [OPTION]: builds every release file for linux-x64, except the image, from the working tree.
+# Builds every release file for linux-x64, except the image, from the working tree into a folder.
 package_release() {
   step "package"
-  DIST=$1 RIDS=linux-x64 with_tuned_compiler ./package "${2:---uncommitted}" server cli nuget npm python chart
+  DIST=$1 RIDS=linux-x64 with_tuned_compiler ./package --uncommitted server cli nuget npm python chart
 }
 
 # Makes the tests start the packaged server and CLI. APPROVALS_RELEASE can name a folder with files that are already built.
