@@ -64,6 +64,20 @@ public sealed class AllowanceTests
         scenario.When(Use(1) with { Starters = [Bob.Participant] }).Then(AllowanceUsed(Ci));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Allowance_covers_the_runs_of_a_person_who_rejected_the_granting_request(bool isDelegated)
+    {
+        var asked = Asked(Request with { RequireMinRejections = 2 });
+        var scenario = isDelegated
+            ? Given(asked, DelegatedTo(Ann, Dora), Rejected(Dora), Allowed(Bob, 2))
+            : Given(asked, Rejected(Ann), Allowed(Bob, 2));
+
+        scenario.When(Use(1) with { Starters = [Bob.Participant] }).ThenRefused(RefusalCode.SelfApproval);
+        scenario.When(Use(1) with { Starters = [Ann.Participant] }).Then(AllowanceUsed(Ci));
+    }
+
     [Fact]
     public void Key_takes_one_use_and_finds_it_again()
     {

@@ -1,3 +1,4 @@
+using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Tests.Combinations.Simulation;
 
@@ -14,18 +15,21 @@ internal static class SelfApproval
 
     private static IEnumerable<(Principal Person, string Way)> ConsentOf(World world, TrackedRequest request)
     {
-        foreach (var consent in VotesOf(request))
+        foreach (var consent in VotesOf(request, request.State.Votes))
             yield return consent;
         if (request.Ledger.Decision is { Outcome: Outcome.Approved, Cause: Cause.Override })
             yield return (request.Ledger.Events.First(recorded => recorded.Event is ApprovalEvent.Decided).Actor!, "by an override");
-        if (request.Ledger.Decision?.Allowance is not { } granting)
+        if (request.Ledger.Decision?.Allowance is not { } grantingId)
             yield break;
-        foreach (var consent in VotesOf(world.Requests.Single(other => other.Id == granting)))
+
+        // Only approving votes grant an allowance (ADR 0018).
+        var granting = world.Requests.Single(other => other.Id == grantingId);
+        foreach (var consent in VotesOf(granting, granting.State.Votes.Where(vote => vote.Verdict == Verdict.Approve)))
             yield return (consent.Person, $"through an allowance granted {consent.Way}");
     }
 
     /// <summary>The voters, and the people on whose behalf the request's page says that they voted.</summary>
-    private static IEnumerable<(Principal Person, string Way)> VotesOf(TrackedRequest request) =>
+    private static IEnumerable<(Principal Person, string Way)> VotesOf(TrackedRequest request, IEnumerable<Vote> shown) =>
         request.Ledger.Ballots.Select(ballot => (ballot.Voter, "by a vote"))
-            .Concat(request.State.Votes.Select(vote => vote.OnBehalfOf).OfType<Principal>().Select(person => (person, "by a delegate")));
+            .Concat(shown.Select(vote => vote.OnBehalfOf).OfType<Principal>().Select(person => (person, "by a delegate")));
 }
