@@ -20,6 +20,7 @@ using Approvals.Api.Reading;
 using Approvals.Api.Redeeming;
 using Approvals.Api.Reporting;
 using Approvals.Api.Requests;
+using Approvals.Api.Starting;
 using Approvals.Api.TwoPerson;
 using Approvals.Api.Voting;
 using Approvals.Application.Agents;
@@ -56,6 +57,7 @@ namespace Approvals.Api;
 [JsonSerializable(typeof(RevisionBody))]
 [JsonSerializable(typeof(DelegateBody))]
 [JsonSerializable(typeof(ReplaceBody))]
+[JsonSerializable(typeof(StartBody))]
 [JsonSerializable(typeof(CancelBody))]
 [JsonSerializable(typeof(OverrideBody))]
 [JsonSerializable(typeof(CommentBody))]

@@ -24,6 +24,7 @@ using Approvals.Api.Reading;
 using Approvals.Api.Reporting;
 using Approvals.Api.Requests;
 using Approvals.Api.Slack;
+using Approvals.Api.Starting;
 using Approvals.Api.Statistics;
 using Approvals.Api.TwoPerson;
 using Approvals.Api.Voting;
@@ -69,6 +70,7 @@ public static class ApiSetup
             .AddAllowances()
             .AddFreezes()
             .AddDecisions()
+            .AddSingleton<StartWait>()
             .AddAudit()
             .AddEvidence()
             .AddChanges()
@@ -92,6 +94,7 @@ public static class ApiSetup
         approvals.MapVoting();
         approvals.MapDelegation();
         approvals.MapComments();
+        approvals.MapStarts();
         approvals.MapDecisions();
         approvals.MapResults();
         approvals.MapPending();

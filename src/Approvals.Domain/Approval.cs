@@ -90,7 +90,7 @@ public abstract record Approval
     /// <summary>Oldest first.</summary>
     public IReadOnlyList<Exemption> Exemptions { get; init; } = [];
 
-    /// <summary>The snapshot that <see cref="Under"/> attached. It is neither stored nor sent to other nodes.</summary>
+    /// <summary>The snapshot that <see cref="Under"/> attached; null if the freezes are unknown. It is not stored or sent.</summary>
     public FreezeSet? Freezes { get; init; }
 
     /// <summary>How many of the request's reminders count as sent for the present deadline, the earliest reminder first.</summary>
@@ -178,18 +178,15 @@ public abstract record Approval
     public Delegation? DelegationFrom(Principal person) =>
         Delegations.FirstOrDefault(delegation => delegation.IsActive && (delegation.From == person || (person.IsUser && delegation.Principals.Contains(person))));
 
-    /// <summary>The same state, whose status, hold and available actions take these freezes into account.</summary>
-    public Approval Under(FreezeSet freezes) => freezes.All.Count == 0 && Freezes is null ? this : this with { Freezes = freezes };
+    /// <summary>The same state, whose hold and available actions take these freezes into account.</summary>
+    public Approval Under(FreezeSet freezes) => ReferenceEquals(Freezes, freezes) ? this : this with { Freezes = freezes };
 
-    /// <summary>What delays the request or its unused approval. A ready request shows a hold until it is released.</summary>
+    /// <summary>What delays the decision of a pending request. A ready request shows a hold until it is released.</summary>
     public Hold? HoldAt(DateTimeOffset now) => Freezes?.HoldOf(this, now) ?? Ready?.Hold ?? FreezeSet.None.HoldOf(this, now);
 
-    /// <summary>The only answer to "may the action run now?". Call <see cref="Under"/> first, unless the answer is for a report.</summary>
+    /// <summary>What has happened, for lists, pages and reports. <see cref="Starting.StartRules"/> says whether to act.</summary>
     /// <param name="now">The database's time. A revocation or restore applies at any time, because clocks can lag.</param>
-    public EffectiveStatus EffectiveStatusAt(DateTimeOffset now) =>
-        Freezes?.HoldOf(this, now) is null ? StatusWithoutFreezesAt(now) : EffectiveStatus.Pending;
-
-    internal EffectiveStatus StatusWithoutFreezesAt(DateTimeOffset now) => this switch
+    public EffectiveStatus EffectiveStatusAt(DateTimeOffset now) => this switch
     {
         Decided { Revocation: not null } => EffectiveStatus.Revoked,
         Decided { RestoredAt: not null } => EffectiveStatus.Expired,
@@ -225,10 +222,16 @@ public abstract record Approval
         public Revocation? Revocation { get; init; }
 
         /// <summary>
-        /// When the requester collected the approval to start the action. Collecting is not an event, because older versions could not read
-        /// it. So only a state that was read from the database has this time, and commands that depend on it carry a flag.
+        /// When the action started. It is stored in <c>collected_decisions</c> and not with the state, because older versions write only
+        /// that table.
         /// </summary>
         public DateTimeOffset? CollectedAt { get; init; }
+
+        /// <summary>The run that has claimed the decision. Only a state that was read by its ID has it.</summary>
+        public string? CollectedBy { get; init; }
+
+        /// <summary>True if nothing shows that the action has started. The requester may still have acted on a read.</summary>
+        public bool IsUnused => CollectedAt is null && Redemptions.Count == 0 && Result is null;
 
         /// <summary>
         /// The time of the first incomplete restore after the approval, which may have lost its use or revocation. Only a state that was

@@ -108,7 +108,12 @@ public abstract record ApprovalCommand
     public sealed record Remind(Caller Caller) : ApprovalCommand;
 
     /// <summary>Ends a pending approval without a vote. The requester and operators may do this.</summary>
-    public sealed record Cancel(Caller Caller, string? Reason) : ApprovalCommand;
+    public sealed record Cancel(Caller Caller, string? Reason) : ApprovalCommand
+    {
+        /// <summary>True if the program that waited for the decision sends the command.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsWithdrawal { get; init; }
+    }
 
     /// <summary>Decides a pending approval without votes. Only operators may do this.</summary>
     /// <param name="Outcome">Approved or rejected.</param>
@@ -145,7 +150,25 @@ public abstract record ApprovalCommand
     }
 
     /// <summary>Withdraws an approval, so that it opens no gate and cannot be redeemed.</summary>
-    public sealed record Revoke(Caller Caller, string Reason) : ApprovalCommand;
+    public sealed record Revoke(Caller Caller, string Reason) : ApprovalCommand
+    {
+        /// <summary>True if the program that waited for the decision sends the command.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsWithdrawal { get; init; }
+    }
+
+    /// <summary>Uses the approval for one run of the requester. A repeat by the same run is checked again.</summary>
+    /// <param name="Run">The same for all calls of one run, and different for any other run.</param>
+    public sealed record Start(Caller Caller, string Run) : ApprovalCommand
+    {
+        /// <summary>True if the run will report a result.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool ReportsResult { get; init; }
+
+        /// <summary>True while a node runs that knows neither this command nor its event. The start then has no event.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsBesideOlderNode { get; init; }
+    }
 
     /// <summary>Records how the approved action ended. Only the requester may do this, once.</summary>
     public sealed record ReportResult(Caller Caller, ResultOutcome Outcome) : ApprovalCommand
@@ -169,10 +192,6 @@ public abstract record ApprovalCommand
         /// <summary>The causes that both of those policy versions allow; null if neither version restricts them.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public IReadOnlyList<Cause>? AllowedCauses { get; init; }
-
-        /// <summary>True if the database shows that the approval was collected, so that no freeze covers it.</summary>
-        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-        public bool IsCollected { get; init; }
 
         /// <summary>The id of the token, if this command makes one.</summary>
         public required Guid TokenId { get; init; }

@@ -173,6 +173,10 @@ public abstract record ApprovalEvent
     {
         public string? Reason { get; init; }
 
+        /// <inheritdoc cref="Decision.ReasonCode"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ReasonCode? ReasonCode { get; init; }
+
         /// <inheritdoc cref="Decision.Inputs"/>
         public RawJson? Inputs { get; init; }
 
@@ -203,7 +207,16 @@ public abstract record ApprovalEvent
     }
 
     /// <summary>The approval was withdrawn.</summary>
-    public sealed record Revoked(Principal By, string Reason) : ApprovalEvent;
+    public sealed record Revoked(Principal By, string Reason) : ApprovalEvent
+    {
+        /// <inheritdoc cref="Decision.ReasonCode"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ReasonCode? ReasonCode { get; init; }
+    }
+
+    /// <summary>The requester started the approved action.</summary>
+    /// <param name="ReportsResult">True if the run said that it will report a result.</param>
+    public sealed record Started(bool ReportsResult) : ApprovalEvent;
 
     /// <summary>The requester reported how the approved action ended.</summary>
     public sealed record ResultReported(ResultOutcome Outcome, long? ExitCode, string? Message, string? Link) : ApprovalEvent;

@@ -92,7 +92,7 @@ public sealed record ApprovalSnapshot
     public DateTimeOffset? Deadline { get; init; }
 
     /// <summary>Null while the approval is pending.</summary>
-    public Decision? Decision { get; init; }
+    public StoredDecision? Decision { get; init; }
 
     public bool Erased { get; init; }
 
@@ -139,7 +139,7 @@ public sealed record ApprovalSnapshot
         UpdatedAt = approval.UpdatedAt,
         HeadHash = approval.HeadHash,
         Deadline = approval.Deadline,
-        Decision = (approval as Approval.Decided)?.Decision,
+        Decision = approval is Approval.Decided decided ? StoredDecision.Of(decided.Decision) : null,
         Erased = approval is Approval.Decided { Erased: true },
         Redemptions = approval is Approval.Decided { Redemptions: { Count: > 0 } redemptions } ? redemptions : null,
         Allowance = (approval as Approval.Decided)?.Allowance,
@@ -171,7 +171,7 @@ public sealed record ApprovalSnapshot
                 CreatedAt = CreatedAt,
                 UpdatedAt = UpdatedAt,
                 HeadHash = HeadHash,
-                Decision = decision,
+                Decision = decision.Restore(),
                 Erased = Erased,
                 Redemptions = Redemptions ?? [],
                 Allowance = Allowance,

@@ -12,6 +12,7 @@ using Approvals.Domain.Reporting;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Revoking;
 using Approvals.Domain.Routing;
+using Approvals.Domain.Starting;
 
 namespace Approvals.Domain;
 
@@ -37,10 +38,10 @@ public sealed record ApprovalView
     /// <summary>Pending, or the outcome of the decision.</summary>
     public required ApprovalStatus Status { get; init; }
 
-    /// <summary>The current status. It differs from <see cref="Status"/> if an approval is expired, revoked or frozen.</summary>
+    /// <summary>The current status. Outside lists, it is approved only if the action may start now.</summary>
     public required EffectiveStatus EffectiveStatus { get; init; }
 
-    /// <summary>The freeze or start time that delays the request or its unused approval; null if there is none.</summary>
+    /// <summary>The freeze or start time that delays the request or, outside lists, its action; null if there is none.</summary>
     public required Hold? Hold { get; init; }
 
     /// <summary>The freeze that keeps anything from starting under this approval, even after its use. Omitted if there is none.</summary>
@@ -211,7 +212,7 @@ public sealed record ApprovalView
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Revocation? Revoked { get; init; }
 
-    /// <summary>When the requester collected the approval to start the action; null if it has not.</summary>
+    /// <summary>When the requester started the action; null if it has not.</summary>
     public required DateTimeOffset? CollectedAt { get; init; }
 
     /// <summary>When an incomplete restore may have lost the use or revocation of this approval. Omitted if there was none.</summary>
@@ -233,7 +234,16 @@ public sealed record ApprovalView
     /// <summary>The time of the newest event.</summary>
     public required DateTimeOffset UpdatedAt { get; init; }
 
-    /// <summary>The whole approval.</summary>
+    /// <summary>The whole approval, for a program that may act on it.</summary>
+    /// <param name="now">The database's time.</param>
+    public static ApprovalView ForProgram(Approval approval, FreezeSet freezes, DateTimeOffset now)
+    {
+        var view = Of(approval.Under(freezes), now);
+        var status = StartRules.Judge(approval, freezes, now).Status;
+        return status == view.EffectiveStatus ? view : view with { EffectiveStatus = status, Hold = view.StartHold };
+    }
+
+    /// <summary>The whole approval as a description of what has happened.</summary>
     /// <param name="now">The database's time.</param>
     public static ApprovalView Of(Approval approval, DateTimeOffset now)
     {

@@ -36,12 +36,12 @@ internal static class CompletionRules
         if (context.Approval is Approval.Pending { Request.Administration: null })
             context.Raise(ApprovalEvent.Decided.Cancellation(Cause.Superseded, []) with { SupersededBy = command.By });
         // A revocation would also end an allowance, which the newer request does not replace.
-        if (!command.AwaitsCollection || context.Approval is not Approval.Decided { Erased: false, Allowance: null } unused)
+        if (!command.AwaitsCollection || context.Approval is not Approval.Decided { Erased: false, Allowance: null } approval)
             return GuardResult.Done;
-        if (context.ConsultFreezes().HoldOf(unused, context.Now) is null)
+        if (!approval.IsUnused || context.ConsultFreezes().StartHoldOf(approval, context.Now) is null)
             return GuardResult.Done;
 
-        var requester = unused.Request.Requester;
+        var requester = approval.Request.Requester;
         var revoked = new ApprovalEvent.Revoked(requester, $"A newer request replaced it during a freeze: {command.By}");
         return context.Accept(command, new Caller(requester, [], Roles.Requester), revoked);
     }
@@ -65,7 +65,8 @@ internal static class CompletionRules
     private static GuardResult CancelNow(DecisionContext context, ApprovalCommand.Cancel command)
     {
         var cancelled = ApprovalEvent.Decided.Cancellation(Cause.Cancel, [context.Pending.NameOf(command.Caller)]);
-        return context.Accept(command, command.Caller, cancelled with { Reason = command.Reason });
+        var code = Guard.WithdrawalCodeOf(context, command.Caller, command.IsWithdrawal);
+        return context.Accept(command, command.Caller, cancelled with { Reason = command.Reason, ReasonCode = code });
     }
 
     private static GuardResult OverrideNow(DecisionContext context, ApprovalCommand.Override command)

@@ -8,6 +8,7 @@ using Approvals.Domain.Reporting;
 using Approvals.Domain.Revoking;
 using Approvals.Domain.Silence;
 using Approvals.Domain.Stages;
+using Approvals.Domain.Starting;
 using Approvals.Domain.Timers;
 using Approvals.Domain.Voting;
 
@@ -50,6 +51,7 @@ public static class Decider
             ApprovalCommand.Exempt exempt => ExemptionRules.Exempt(context, exempt),
             ApprovalCommand.ReturnToApprovers withdrawn => HoldRules.ReturnToApprovers(context, withdrawn),
             ApprovalCommand.Supersede supersede => CompletionRules.Supersede(context, supersede),
+            ApprovalCommand.Start start => StartRules.Start(context, start),
             ApprovalCommand.Redeem redeem => RedemptionRules.Redeem(context, redeem),
             ApprovalCommand.Revoke revoke => RevocationRules.Revoke(context, revoke),
             ApprovalCommand.ReportResult report => ResultRules.Report(context, report),

@@ -11,6 +11,9 @@ public sealed record Decision(Outcome Outcome, Cause Cause, IReadOnlyList<Princi
     /// <summary>The reason that was given with the last vote, the cancellation or the override; null if there was none.</summary>
     public string? Reason { get; init; }
 
+    /// <summary>The reason for programs; null if no code applies, or if a version before 0.6.0 made the decision.</summary>
+    public ReasonCode? ReasonCode { get; init; }
+
     /// <summary>The input values that were approved, or those of the last rejecting vote; null if there are none.</summary>
     public RawJson? Inputs { get; init; }
 

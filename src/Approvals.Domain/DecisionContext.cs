@@ -3,6 +3,7 @@ using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Silence;
+using Approvals.Domain.Starting;
 
 namespace Approvals.Domain;
 
@@ -13,6 +14,7 @@ public sealed class DecisionContext(Guid id, Approval? approval, DateTimeOffset 
     private DateTimeOffset? commitLimit;
     private DateTimeOffset? timerDue;
     private long? freezeChanges;
+    private RunStart? start;
 
     public Guid Id { get; } = id;
 
@@ -64,7 +66,8 @@ public sealed class DecisionContext(Guid id, Approval? approval, DateTimeOffset 
         NotAfter = NotAfter is null || commitLimit < NotAfter ? commitLimit : NotAfter,
         TimerDue = timerDue,
         FreezeChanges = freezeChanges,
-        Changed = events.Exists(recorded => recorded.Actor is not null),
+        Start = start,
+        Changed = start?.IsFirst == true || events.Exists(recorded => recorded.Actor is not null),
     };
 
     /// <summary>Returns the freezes, and makes the commit fail unless the same freezes are active by the database's clock.</summary>
@@ -76,6 +79,18 @@ public sealed class DecisionContext(Guid id, Approval? approval, DateTimeOffset 
         CommitFrom(Freezes.LastChangeUntil(Now));
         CommitBefore(Freezes.NextChangeAfter(Now));
         return Freezes;
+    }
+
+    /// <summary>Like <see cref="ConsultFreezes"/>, for a command that lets an action run. Unknown freezes are a programming error.</summary>
+    internal FreezeSet RequireFreezes() =>
+        Freezes is null ? throw new InvalidOperationException("This command cannot be decided without the freezes.") : ConsultFreezes();
+
+    /// <summary>Gives the approval to a run, and makes the commit fail if another run has it.</summary>
+    internal void Claim(string run, bool isFirst)
+    {
+        var approval = (Approval.Decided)Approval!;
+        start = new RunStart(run, approval.UpdatedAt > Now ? approval.UpdatedAt : Now, isFirst);
+        Approval = approval with { CollectedBy = run, CollectedAt = isFirst ? start.At : approval.CollectedAt };
     }
 
     /// <summary>Makes the database reject the result before this time.</summary>

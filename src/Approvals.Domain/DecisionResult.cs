@@ -1,3 +1,5 @@
+using Approvals.Domain.Starting;
+
 namespace Approvals.Domain;
 
 /// <summary>The result of one command: its events and the state after them. A repeat or a refusal has no events, unless timers were due.</summary>
@@ -16,6 +18,9 @@ public sealed record DecisionResult(Approval? After, IReadOnlyList<RecordedEvent
 
     /// <summary>The freeze counter that the database must still have; null if the result does not depend on freezes.</summary>
     public long? FreezeChanges { get; init; }
+
+    /// <summary>The claim that must be committed, even without events; null if the command starts nothing.</summary>
+    public RunStart? Start { get; init; }
 
     /// <summary>
     /// True if the command itself had an effect. False if only timers had one, so that the caller learns that the command was a repeat.

@@ -46,6 +46,7 @@ namespace Approvals.Domain;
 [JsonSerializable(typeof(ApprovalEvent.HoldChanged))]
 [JsonSerializable(typeof(ApprovalEvent.Reopened))]
 [JsonSerializable(typeof(ApprovalEvent.Exempted))]
+[JsonSerializable(typeof(ApprovalEvent.Started))]
 public sealed partial class DomainJson : JsonSerializerContext
 {
     /// <summary>Escapes only what JSON requires, because the text is stored and hashed, and is never put into HTML as it is.</summary>

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Approvals.Domain;
 
-/// <summary>The status that holds at a given time. An action may run only while it is <see cref="Approved"/>.</summary>
+/// <summary>The status that holds at a given time.</summary>
 public enum EffectiveStatus
 {
     [JsonStringEnumMemberName("pending")]

@@ -67,11 +67,14 @@ public static class Evolver
                 Exemptions = [.. approval!.Exemptions, new Exemption(exempted.By, exempted.Reason, exempted.Freezes, recorded.At)],
             },
             ApprovalEvent.Decided end => Close(Known(approval), end, recorded),
+            ApprovalEvent.Started => Known(approval) is Approval.Decided decided
+                ? decided with { CollectedAt = decided.CollectedAt ?? recorded.At }
+                : approval!,
             ApprovalEvent.Redeemed redeemed => Known(approval) is Approval.Decided decided
                 ? decided with { Redemptions = [.. decided.Redemptions, redeemed.Redemption] }
                 : approval!,
             ApprovalEvent.Revoked revoked => Known(approval) is Approval.Decided decided
-                ? decided with { Revocation = new Revocation(revoked.By, revoked.Reason, recorded.At) }
+                ? decided with { Revocation = new Revocation(revoked.By, revoked.Reason, recorded.At) { ReasonCode = revoked.ReasonCode } }
                 : approval!,
             ApprovalEvent.ResultReported report => Known(approval) is Approval.Decided decided
                 ? decided with { Result = new ReportedResult(report.Outcome, report.ExitCode, report.Message, report.Link, recorded.At) }
@@ -208,6 +211,7 @@ public static class Evolver
         Decision = new Decision(decided.Outcome, decided.Cause, decided.By)
         {
             Reason = decided.Reason,
+            ReasonCode = decided.ReasonCode,
             Inputs = decided.Inputs,
             At = recorded.At,
             SupersededBy = decided.SupersededBy,

@@ -87,6 +87,10 @@ public static class Guard
         return null;
     }
 
+    /// <summary>A program may ask again after a withdrawal, so only the requester can mark its cancellation or revocation as one.</summary>
+    internal static ReasonCode? WithdrawalCodeOf(DecisionContext context, Caller caller, bool isWithdrawal) =>
+        isWithdrawal && context.Approval!.IsRequester(caller) ? ReasonCode.Withdrawn : null;
+
     public static GuardResult? MustNeedVotes(DecisionContext context) => context.Approval!.Ready is null
         ? MustBePending(context)
         : GuardResult.Refused(RefusalCode.StageNotOpen, "This request needs no more approvals. It is waiting for its hold to end.");

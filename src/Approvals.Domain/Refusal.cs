@@ -39,7 +39,24 @@ public sealed record Refusal(RefusalCode Code, string Detail, IReadOnlyDictionar
     /// <summary>For a request that neither a stage nor a rule can decide.</summary>
     internal static Refusal Undecidable(ApprovalRequest request) => request.NotBefore is null ? NoStageApplies : NobodyApprovesStartTime;
 
-    /// <summary>For an unused approval that a freeze covers.</summary>
+    public static Refusal Erased { get; } = new(RefusalCode.Erased, "The approval was erased.");
+
+    public static Refusal AlreadyCollected { get; } = new(
+        RefusalCode.AlreadyCollected, "An earlier run already collected this decision. Create a new request for this run.");
+
+    /// <summary>For starting the action of a pending request.</summary>
+    internal static Refusal NotDecided(Hold? hold) => hold switch
+    {
+        null => new(RefusalCode.NotDecided, "The request is still pending. Wait for the decision and try again."),
+        { Ready: true } => new(RefusalCode.NotDecided, $"The request has its approvals, but is on hold. {hold.Describe()}"),
+        _ => new(RefusalCode.NotDecided, $"The request is still pending. {hold.Describe()}"),
+    };
+
+    /// <summary>For starting the action of a rejected or cancelled request.</summary>
+    internal static Refusal NotApproved(Decision decision) =>
+        new(RefusalCode.NotApproved, $"The request was {decision.Outcome.ToString().ToLowerInvariant()}.");
+
+    /// <summary>For a valid approval that a freeze covers.</summary>
     public static Refusal Frozen(Hold hold) => new(RefusalCode.Frozen, $"The approved action cannot start yet. {hold.Describe()}");
 
     /// <summary>For a request that cannot be read.</summary>
@@ -49,16 +66,19 @@ public sealed record Refusal(RefusalCode Code, string Detail, IReadOnlyDictionar
     public static Refusal Expired(Approval.Decided approval)
     {
         if (approval.Revocation is { } revocation)
-            return Revoked(revocation) with { Code = RefusalCode.Expired };
+            return Revoked(revocation).WithRevocationAsExpiry();
         var rest = approval.IsExpiredByRestore
             ? ", when the database was restored. Its action may have run. Check that before you create a new request."
             : ". Create a new request.";
         return new(RefusalCode.Expired, $"The approval expired at {approval.ValidUntil:yyyy-MM-ddTHH:mm:ss.fffZ}{rest}");
     }
 
-    /// <summary>For a create whose Idempotency-Key matches a revoked approval.</summary>
+    /// <summary>For a start of a revoked approval, or a create whose Idempotency-Key matches one.</summary>
     public static Refusal Revoked(Revocation revocation) => new(
         RefusalCode.Revoked, $"The approval was revoked by {revocation.By} at {revocation.At:yyyy-MM-ddTHH:mm:ss.fffZ}.{(revocation.Reason is { } reason ? $" Reason: {reason}" : "")}");
+
+    /// <summary>For the calls that are older than <c>start</c>. Their clients may know only expiration.</summary>
+    public Refusal WithRevocationAsExpiry() => Code == RefusalCode.Revoked ? this with { Code = RefusalCode.Expired } : this;
 
     /// <summary>For a caller who expects another version.</summary>
     public static Refusal OtherVersion(Approval approval) => new(RefusalCode.VersionMismatch, $"The approval has changed and is now at version {approval.Version}. Fetch it again and retry.");

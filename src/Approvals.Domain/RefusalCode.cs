@@ -69,7 +69,7 @@ public enum RefusalCode
     /// <summary>Fields of the request are missing or not valid; see <see cref="Refusal.Errors"/>.</summary>
     InvalidRequest,
 
-    /// <summary>The Idempotency-Key of a create matches a revoked approval.</summary>
+    /// <summary>The approval was revoked. Only a start and a repeated create have this code.</summary>
     Revoked,
 
     /// <summary>The approval has a different result.</summary>

@@ -1,6 +1,7 @@
 using Approvals.Application.Journal;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
+using Approvals.Domain.Holds;
 
 namespace Approvals.Testing;
 
@@ -27,13 +28,17 @@ public static class CommandSteps
         return entry with { Rows = rows, After = entry.After with { HeadHash = rows[^1].Hash } };
     }
 
+    /// <summary>Other entries do not depend on the freezes, so that they can be appended to any database.</summary>
+    private static FreezeSet? FreezesFor(ApprovalCommand command) =>
+        command is ApprovalCommand.Start or ApprovalCommand.Redeem ? FreezeSet.None : null;
+
     private static JournalEntry Entry(Guid id, Approval? before, DateTimeOffset now, params ApprovalCommand[] commands)
     {
         var results = new List<DecisionResult>();
         var state = before;
         foreach (var command in commands)
         {
-            var result = Decider.Decide(id, state, command, now, evidence: Presence.IfDue(state, now));
+            var result = Decider.Decide(id, state, command, now, evidence: Presence.IfDue(state, now), freezes: FreezesFor(command));
             if (result.Refusal is { } refusal)
                 throw new InvalidOperationException($"{command.GetType().Name} was refused: {refusal}");
             results.Add(result);

@@ -165,6 +165,7 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
             throw;
         }
 
+        // A start without an event also takes this path, because it depends on the freezes. Its check writes the claim.
         if (commit.DependsOnFreezes || StateCheck.IsNeeded(requests, confirmedFor))
         {
             Check(commit);
@@ -199,11 +200,11 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
         commit.Complete();
         timer.Set(state, rejected);
 
-        // Few commands follow a decision, so a decided entity leaves immediately. If it waited for the next pass of Passivation, it would
-        // outlive several garbage collections, which would then take twice as long.
+        // Few commands follow a decision or a start, so the entity leaves immediately. If it waited for the next pass of Passivation, it
+        // would outlive several garbage collections, which would then take twice as long.
         if (waiting.Count > 0)
             Begin(TakeWaiting());
-        else if (decides)
+        else if (decides || commit.Entry.Start is not null)
             Passivate();
         StopWhenDone();
     }
@@ -265,7 +266,7 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
         OnAccepted(check);
     }
 
-    /// <summary>A check writes nothing, so the entity's state is as valid as before.</summary>
+    /// <summary>A check appends no event, so the entity's state is as valid as before.</summary>
     private void OnCheckFailed(EntityCommit check, Exception failure)
     {
         inProgress = null;

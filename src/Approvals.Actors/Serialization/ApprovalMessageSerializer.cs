@@ -50,6 +50,7 @@ public sealed class ApprovalMessageSerializer(ExtendedActorSystem system) : Seri
         new CommandForm<ApprovalCommand.Cancel>("cancel.1", WireJson.Compact.CancelOnWire),
         new CommandForm<ApprovalCommand.Override>("override.1", WireJson.Compact.OverrideOnWire),
         new CommandForm<ApprovalCommand.Supersede>("supersede.1", WireJson.Compact.SupersedeOnWire),
+        new CommandForm<ApprovalCommand.Start>("start.1", WireJson.Compact.StartOnWire),
         new CommandForm<ApprovalCommand.Redeem>("redeem.1", WireJson.Compact.RedeemOnWire),
         new CommandForm<ApprovalCommand.Revoke>("revoke-approval.1", WireJson.Compact.RevokeOnWire),
         new CommandForm<ApprovalCommand.ReportResult>("report-result.1", WireJson.Compact.ReportResultOnWire),
@@ -121,19 +122,24 @@ public sealed class ApprovalMessageSerializer(ExtendedActorSystem system) : Seri
         State = reply.Approval is { } approval ? ApprovalSnapshot.Of(approval) : null,
         Request = reply.Approval?.Request,
         Comments = reply.Approval is { Comments.Count: > 0 } commented ? commented.Comments : null,
+        CollectedAt = (reply.Approval as Approval.Decided)?.CollectedAt,
         Refusal = reply.Refusal,
         Changed = reply.Changed,
         Omitted = reply.IsApprovalOmitted ? true : null,
     };
 
-    private static CommandReply Reply(ReplyOnWire wire) => new(
-        wire.Id,
-        wire is { State: { } state, Request: { } request } ? state.Restore(wire.Id, request, wire.Comments ?? []) : null,
-        wire.Refusal,
-        wire.Changed)
+    private static CommandReply Reply(ReplyOnWire wire) =>
+        new(wire.Id, ApprovalOf(wire), wire.Refusal, wire.Changed) { IsApprovalOmitted = wire.Omitted == true };
+
+    private static Approval? ApprovalOf(ReplyOnWire wire)
     {
-        IsApprovalOmitted = wire.Omitted == true,
-    };
+        if (wire is not { State: { } state, Request: { } request })
+            return null;
+        var approval = state.Restore(wire.Id, request, wire.Comments ?? []);
+        if (approval is Approval.Decided decided && wire.CollectedAt is not null)
+            return decided with { CollectedAt = wire.CollectedAt };
+        return approval;
+    }
 
     private static T Read<T>(byte[] bytes, JsonTypeInfo<T> form) =>
         JsonSerializer.Deserialize(bytes, form) ?? throw new SerializationException($"Received an empty {typeof(T).Name} from another node.");
@@ -179,6 +185,9 @@ internal sealed record ReplyOnWire(Guid Id)
 
     /// <summary>Separate from the state, as in the database.</summary>
     public IReadOnlyList<Comment>? Comments { get; init; }
+
+    /// <summary>Separate from the state, as in the database.</summary>
+    public DateTimeOffset? CollectedAt { get; init; }
 
     public Refusal? Refusal { get; init; }
 
@@ -230,6 +239,7 @@ internal sealed class UseAllowanceConverter : JsonConverter<ApprovalCommand.UseA
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.Cancel>), TypeInfoPropertyName = "CancelOnWire")]
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.Override>), TypeInfoPropertyName = "OverrideOnWire")]
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.Supersede>), TypeInfoPropertyName = "SupersedeOnWire")]
+[JsonSerializable(typeof(CommandOnWire<ApprovalCommand.Start>), TypeInfoPropertyName = "StartOnWire")]
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.Redeem>), TypeInfoPropertyName = "RedeemOnWire")]
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.UseAllowance>), TypeInfoPropertyName = "UseAllowanceOnWire")]
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.Revoke>), TypeInfoPropertyName = "RevokeOnWire")]

@@ -29,7 +29,7 @@ public sealed class ApprovalAnswer(Approval approval, int status = StatusCodes.S
     /// <summary>CLIs up to 0.4.0 exit with 0 for the status approved, so a frozen approval must be pending for them (ADR 0015).</summary>
     private ApprovalView ViewFor(HttpContext context)
     {
-        var view = context.DatabaseClock().ViewOf(approval);
+        var view = context.StartCheck().ViewOf(approval);
         var isFrozen = view is { Status: ApprovalStatus.Approved, EffectiveStatus: EffectiveStatus.Pending };
         return isFrozen && IsOlderClient(context.Request) ? view with { Status = ApprovalStatus.Pending, Decision = null } : view;
     }

@@ -1,5 +1,6 @@
 using Approvals.Application.Commands;
 using Approvals.Application.Keys;
+using Approvals.Application.Starting;
 using Approvals.Application.Timers;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
@@ -13,7 +14,7 @@ internal static class CommandSetup
         services.TryAddSingleton<KeyLineage>();
         services.TryAddSingleton<KeyCreatorNotes>();
         services.AddSingleton<OperatorCommandSender>().AddSingleton<CommandResolver>().AddSingleton<CommandSchemaGuard>();
-        services.AddSingleton<DecisionCollector>();
+        services.AddSingleton<ActionStarter>().AddSingleton<StartCheck>();
         services.TryAddSingleton(provider => new LegalHold(provider.GetRequiredService<DatabaseClock>(), TimeSpan.Zero));
         return services.AddSingleton<InFlightRequests>().AddSingleton<ApprovalCommandService>().AddSingleton<HttpCommands>();
     }

@@ -13,8 +13,7 @@ using Microsoft.AspNetCore.Http.HttpResults;
 namespace Approvals.Api.Commands;
 
 /// <summary>Sends the command of an HTTP request, and answers with the approval or with the problem.</summary>
-public sealed class HttpCommands(
-    ApprovalCommandService approvals, DecisionCollector decisions, CreateApprovalHandler creates, InFlightRequests inFlight)
+public sealed class HttpCommands(ApprovalCommandService approvals, CreateApprovalHandler creates, InFlightRequests inFlight)
 {
     /// <summary>The errors with which every command on a pending approval may be refused.</summary>
     internal static readonly ErrorKind[] Refusals = [ErrorKind.Forbidden, ErrorKind.AlreadyDecided, ErrorKind.VersionMismatch];
@@ -57,9 +56,6 @@ public sealed class HttpCommands(
                 RateLimitPolicy.ForCreates(quota.PerMinute).AddTo(headers, remaining);
         }
     }
-
-    public async Task<Results<ApprovalAnswer, Problem>> CollectAsync(ChangeRequest request) =>
-        AnswerOf(await decisions.CollectAsync(request.Id, request.Caller, request.Key?.Scope, request.Context.RequestAborted));
 
     private static Results<ApprovalAnswer, Problem> AnswerOf(CommandResult result, int whenChanged = 200, int whenRepeated = 200, bool isCreate = false) => result.Refusal is { } refusal
         ? isCreate && refusal.Code == RefusalCode.Expired ? new Problem(ErrorKind.ExpiredByKey, refusal.Detail) : Problems.Of(refusal, result.Approval)

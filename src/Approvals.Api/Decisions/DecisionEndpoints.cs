@@ -1,7 +1,8 @@
 using Approvals.Api.Commands;
 using Approvals.Application.Reading;
-using Approvals.Application.Timers;
+using Approvals.Application.Starting;
 using Approvals.Domain;
+using Approvals.Domain.Starting;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
 using Approvals.Http.OpenApi;
@@ -40,12 +41,12 @@ public static class DecisionEndpoints
             .WithQuery("cancelled", "The status code to return if the request is cancelled. Defaults to 410.");
     }
 
-    private static async Task<Results<ApprovalAnswer, NoContent, Problem>> Decision(DecisionRequest request, DecisionWait waiting, DatabaseClock clock)
+    private static async Task<Results<ApprovalAnswer, NoContent, Problem>> Decision(DecisionRequest request, DecisionWait waiting, StartCheck check)
     {
         var seen = await waiting.ForAsync(request.Id, request.Context, request.Wait);
         if (!seen.IsKnown)
             return Problems.NotFound;
-        if (RefusalOf(seen.Decided, clock, request.Context) is { } refusal)
+        if (RefusalOf(seen.Decided, check, request.Context) is { } refusal)
             return refusal;
         if (seen.Decided is { } decided)
             return new ApprovalAnswer(decided);
@@ -53,7 +54,7 @@ public static class DecisionEndpoints
         return TypedResults.NoContent();
     }
 
-    private static async Task<Results<ApprovalAnswer, Problem>> Gate(GateRequest request, DecisionWait waiting, IApprovalReader reader, DatabaseClock clock)
+    private static async Task<Results<ApprovalAnswer, Problem>> Gate(GateRequest request, DecisionWait waiting, IApprovalReader reader, StartCheck check)
     {
         var seen = await waiting.ForAsync(request.Id, request.Context, request.Wait);
         if (seen is { IsPending: true, HasExpired: true })
@@ -62,28 +63,30 @@ public static class DecisionEndpoints
         var approval = seen.IsPending ? await reader.FindAsync(request.Id, request.Context.GetRequiredCaller(), request.Context.RequestAborted) : seen.Decided;
         if (approval is null)
             return Problems.NotFound with { OtherStatus = StatusCodes.Status410Gone };
-        if (RefusalOf(approval, clock, request.Context) is { } refusal)
+        if (RefusalOf(approval, check, request.Context) is { } refusal)
             return refusal;
         var status = ApprovalView.StatusOf(approval);
         request.Context.Response.Headers[StatusHeader] = status.ToString().ToLowerInvariant();
         return new ApprovalAnswer(approval, request.CodeOf(status));
     }
 
-    /// <summary>A frozen, expired or revoked approval must open no gate, whatever codes the caller chose.</summary>
-    private static Problem? RefusalOf(Approval? approval, DatabaseClock clock, HttpContext context)
+    /// <summary>A frozen, expired, revoked or erased approval must open no gate, whatever codes the caller chose.</summary>
+    private static Problem? RefusalOf(Approval? approval, StartCheck check, HttpContext context)
     {
         if (approval is not Approval.Decided decided)
             return null;
-        if (clock.HoldOf(decided) is { } hold)
+        var verdict = check.Judge(decided);
+        if (verdict is StartVerdict.Wait)
         {
             context.Response.Headers[StatusHeader] = "pending";
-            return Problems.Of(Refusal.Frozen(hold), decided);
+            return Problems.Of(verdict.Refusal!, decided);
         }
 
-        if (!clock.HasLapsed(decided))
+        if (!verdict.HasLapsed)
             return null;
+        // Released clients know only this code here.
         context.Response.Headers[StatusHeader] = "expired";
-        return Problems.Of(Refusal.Expired(decided), null);
+        return new Problem(ErrorKind.Expired, verdict.Refusal!.Detail);
     }
 }
 

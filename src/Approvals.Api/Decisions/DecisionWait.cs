@@ -2,10 +2,11 @@ using Approvals.Application.Changes;
 using Approvals.Application.Holds;
 using Approvals.Application.Lifecycle;
 using Approvals.Application.Reading;
-using Approvals.Application.Timers;
+using Approvals.Application.Starting;
 using Approvals.Domain;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Starting;
 using Approvals.Http.Authentication;
 using Approvals.Http.Binding;
 using Approvals.Http.Requests;
@@ -23,7 +24,7 @@ namespace Approvals.Api.Decisions;
 /// </remarks>
 public sealed class DecisionWait(
     IApprovalReader reader, IChangeFeed feed, CredentialLifetimes lifetimes, DrainState drain, TimeProvider time,
-    FreezeCache freezes, DatabaseClock clock, RecentCommits? recent = null)
+    FreezeCache freezes, StartCheck check, RecentCommits? recent = null)
 {
     public static readonly TimeSpan Longest = TimeSpan.FromSeconds(60);
 
@@ -32,23 +33,24 @@ public sealed class DecisionWait(
 
     private static readonly TimeSpan FreezeCheckInterval = TimeSpan.FromSeconds(1);
 
-    public async Task<DecisionWaitResult> ForAsync(Guid id, HttpContext context, TimeSpan wait)
+    /// <param name="isHopeless">Says that the caller has no reason to wait for this pending or frozen state.</param>
+    public async Task<DecisionWaitResult> ForAsync(Guid id, HttpContext context, TimeSpan wait, Func<Approval, bool>? isHopeless = null)
     {
-        var seen = await WaitAsync(id, context, wait);
+        var seen = await WaitAsync(id, context, wait, isHopeless);
         if (seen.Decided is { } decided)
             RequesterTrace.Link(decided.Request);
         return seen;
     }
 
-    private async Task<DecisionWaitResult> WaitAsync(Guid id, HttpContext context, TimeSpan wait)
+    private async Task<DecisionWaitResult> WaitAsync(Guid id, HttpContext context, TimeSpan wait, Func<Approval, bool>? isHopeless)
     {
         var aborted = context.RequestAborted;
         if (wait == TimeSpan.Zero || drain.IsEnding)
             return await ReadAsync(id, context.GetRequiredCaller(), aborted);
         using var lifetime = lifetimes.Begin(context);
         using var subscription = feed.Subscribe(id);
-        var seen = RecentlyPending(id, lifetime.Caller, context.GetCallerEnd()) ?? await ReadAsync(id, lifetime.Caller, aborted);
-        if (!seen.IsPending && !IsFrozen(seen))
+        var (seen, hasEnded) = await BeginAsync(id, lifetime.Caller, context, isHopeless);
+        if (hasEnded)
             return seen;
         using var timeout = new CancellationTokenSource(wait, time);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(aborted, timeout.Token, lifetime.Over, drain.Ending);
@@ -72,7 +74,21 @@ public sealed class DecisionWait(
         return (seen.IsUnconfirmed || lifetime.HasLost) && !lifetime.HasExpired ? await ReadAsync(id, lifetime.Caller, aborted) : seen with { HasExpired = lifetime.HasExpired };
     }
 
-    private bool IsFrozen(DecisionWaitResult seen) => seen.Decided is not null && clock.HoldOf(seen.Decided) is not null;
+    /// <summary>Looks at the approval in a method of its own, so that the wait does not keep a pending state in memory.</summary>
+    private async ValueTask<(DecisionWaitResult Seen, bool HasEnded)> BeginAsync(
+        Guid id, Caller caller, HttpContext context, Func<Approval, bool>? isHopeless)
+    {
+        if (RecentlyPending(id, caller, context.GetCallerEnd()) is { } pending && isHopeless?.Invoke(pending) != true)
+            return (new DecisionWaitResult(pending.Version, null) { IsUnconfirmed = true }, false);
+        if (await reader.FindAsync(id, caller, context.RequestAborted) is not { } approval)
+            return (DecisionWaitResult.Unknown, true);
+
+        var seen = new DecisionWaitResult(approval.Version, approval as Approval.Decided);
+        var waits = seen.IsPending || IsFrozen(seen);
+        return (seen, !waits || isHopeless?.Invoke(approval) == true);
+    }
+
+    private bool IsFrozen(DecisionWaitResult seen) => seen.Decided is not null && check.Judge(seen.Decided) is StartVerdict.Wait;
 
     /// <summary>A freeze ends without an event on the approval, so this also watches the node's cache and clock.</summary>
     private async Task<DecisionWaitResult> WaitWhileFrozenAsync(
@@ -81,7 +97,7 @@ public sealed class DecisionWait(
         var change = subscription.NextAsync(stop);
         while (true)
         {
-            var hasChanged = await Task.WhenAny(change, Task.Delay(FreezeCheckInterval, time, stop)) == change;
+            var hasChanged = await Task.WhenAny(change, freezes.NextChange, Task.Delay(FreezeCheckInterval, time, stop)) == change;
             stop.ThrowIfCancellationRequested();
             var approval = seen.Decided!;
             if (!hasChanged && freezes.Current.Changes <= approval.Freezes?.Changes && IsFrozen(seen))
@@ -99,12 +115,12 @@ public sealed class DecisionWait(
     }
 
     /// <summary>Returns null if the wait has to read now. A credential that is about to expire might not last until the postponed read.</summary>
-    private DecisionWaitResult? RecentlyPending(Guid id, Caller caller, DateTimeOffset? expires)
+    private Approval.Pending? RecentlyPending(Guid id, Caller caller, DateTimeOffset? expires)
     {
         var now = time.GetUtcNow();
         if (expires - now < MaxAge || recent?.Find(id) is not Approval.Pending pending)
             return null;
-        return now - pending.UpdatedAt < MaxAge && Visibility.MayRead(pending, caller) ? new DecisionWaitResult(pending.Version, null) { IsUnconfirmed = true } : null;
+        return now - pending.UpdatedAt < MaxAge && Visibility.MayRead(pending, caller) ? pending : null;
     }
 
     private async Task<DecisionWaitResult> FollowAsync(DecisionWaitResult seen, Change change, CredentialLifetime lifetime, CancellationToken aborted)

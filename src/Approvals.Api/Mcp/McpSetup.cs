@@ -11,6 +11,7 @@ using Approvals.Api.Requests;
 using Approvals.Application.Commands;
 using Approvals.Application.Gateway;
 using Approvals.Application.Reading;
+using Approvals.Application.Starting;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -114,7 +115,8 @@ internal sealed class ApprovalApi(HttpContext context) : IApprovalApi
     {
         try
         {
-            await AnswerAsync(async () => ApprovalIn(await Decisions.CollectAsync(id, Caller, null, cancellationToken)));
+            var start = new ApprovalCommand.Start(Caller, ActionStarter.NewRun());
+            await AnswerAsync(async () => ApprovalIn(await Starter.CollectAsync(id, start, cancellationToken)));
             return true;
         }
         catch (RefusedException refused) when (refused.Code == ErrorKind.AlreadyCollected.Code || refused.Code == ErrorKind.Forbidden.Code)
@@ -131,7 +133,7 @@ internal sealed class ApprovalApi(HttpContext context) : IApprovalApi
 
     private ApprovalCommandService Commands => services.GetRequiredService<ApprovalCommandService>();
 
-    private DecisionCollector Decisions => services.GetRequiredService<DecisionCollector>();
+    private ActionStarter Starter => services.GetRequiredService<ActionStarter>();
 
     private static Approval ApprovalIn(CommandResult result) =>
         result.Refusal is { } refusal ? throw new ProblemException(Problems.Of(refusal, result.Approval)) : result.Approval!;
@@ -140,7 +142,7 @@ internal sealed class ApprovalApi(HttpContext context) : IApprovalApi
     {
         try
         {
-            var view = context.DatabaseClock().ViewOf(await call());
+            var view = context.StartCheck().ViewOf(await call());
             return ApprovalJson.Parse(JsonSerializer.SerializeToUtf8Bytes(view, ApiJson.Types.Of<ApprovalView>()));
         }
         catch (Exception failure) when (failure is not OperationCanceledException && Problems.Of(failure) is { Kind: var kind } problem && kind != ErrorKind.Internal)

@@ -22,6 +22,9 @@ internal static class OpenApiOperations
         ErrorKind.InFlight,
     ];
 
+    /// <summary>A start is checked again instead of being replayed, so the usual rules for keys do not apply to it.</summary>
+    private const string StartRoute = "/api/approvals/{id}/start";
+
     private static readonly ResponseHeader RetryConflictAfter = new("409", "Retry-After", "In seconds, if temporary.");
 
     public static Task Describe(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken cancellationToken)
@@ -108,6 +111,12 @@ internal static class OpenApiOperations
     {
         if (method is not ("POST" or "DELETE"))
             yield break;
+        if (route == StartRoute)
+        {
+            yield return new HeaderParameter("Idempotency-Key", "A random key for this run. Only calls with the same key can start again.");
+            yield break;
+        }
+
         yield return new HeaderParameter("Idempotency-Key", "1 to 255 visible ASCII characters. Retries with the same key take effect once.");
         if (route.StartsWith("/api/approvals/{id}", StringComparison.Ordinal))
             yield return new HeaderParameter("If-Match", "The expected version of the approval, in quotes.");
@@ -121,7 +130,7 @@ internal static class OpenApiOperations
         yield return ErrorKind.Forbidden;
         if (route.Contains("{id}", StringComparison.Ordinal))
             yield return ErrorKind.NotFound;
-        if (method is "POST" or "DELETE")
+        if (method is "POST" or "DELETE" && route != StartRoute)
         {
             yield return ErrorKind.InFlight;
             yield return ErrorKind.IdempotencyKeyReused;

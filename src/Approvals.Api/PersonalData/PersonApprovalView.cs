@@ -3,7 +3,6 @@ using Approvals.Application.Deliveries;
 using Approvals.Application.PersonalData;
 using Approvals.Application.Timers;
 using Approvals.Domain;
-using Approvals.Domain.Holds;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Api.PersonalData;
@@ -45,7 +44,7 @@ public sealed record PersonApprovalView
             Id = approval.Id,
             Title = approval.Request.Title,
             Status = ApprovalView.StatusOf(approval),
-            EffectiveStatus = clock.StatusOf(approval.Under(FreezeSet.None)),
+            EffectiveStatus = clock.StatusOf(approval),
             Requester = approval.Request.Requester,
             CreatedAt = approval.CreatedAt,
             Votes = [.. approval.Votes.Where(vote => vote.By == person || vote.OnBehalfOf == person).Select(VoteView.Of)],

@@ -30,7 +30,6 @@ public sealed class ApprovalTokens(
             ContextHash = body.ContextHash,
             IsAudienceAllowed = terms?.Allows(body.Audience!) == true,
             AllowedCauses = terms?.AllowedCauses(),
-            IsCollected = approval is Approval.Decided { CollectedAt: not null },
             TokenId = Guid.NewGuid(),
             KeyId = (await keys.SignerAsync(cancellationToken)).Public.Kid,
             LifetimeMs = (long)options.Lifetime.TotalMilliseconds,

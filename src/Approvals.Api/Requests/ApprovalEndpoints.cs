@@ -36,14 +36,14 @@ internal static class ApprovalEndpoints
             .WithHeader("If-Match", "Returns 412 unless the approval's current ETag is one of these.");
         approvals.MapPost("/{id}/remind", Remind).WithName("Remind").WithSummary("Sends a reminder to approvers who have not voted. Limited to once per minute.")
             .Produces<ApprovalView>(202).ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.TooMany);
-        approvals.MapPost("/{id}/collect", Collect).WithName("Collect").WithSummary("Collects the decision for a single run of the requester. Only the first call succeeds.")
-            .ProducesProblem(ErrorKind.Forbidden, ErrorKind.NotDecided, ErrorKind.AlreadyCollected, ErrorKind.Expired, ErrorKind.Frozen);
         approvals.MapPost("/{id}/cancel", Cancel).WithName("Cancel").WithSummary("Cancels a pending request.")
+            .WithHeader(WithdrawalHeader.Name, WithdrawalHeader.Description)
             .ProducesProblem(HttpCommands.Refusals);
         approvals.MapPost("/{id}/override", Override).WithName("Override")
             .WithSummary("Approves or rejects a request without votes (break-glass override). Requires the operator role.")
             .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.SelfApproval, ErrorKind.ApprovalRequired, ErrorKind.InvalidInputs);
         approvals.MapPost("/{id}/revoke", Revoke).WithName("RevokeApproval").WithSummary("Revokes an approval, so that it opens no gate and cannot be redeemed.")
+            .WithHeader(WithdrawalHeader.Name, WithdrawalHeader.Description)
             .ProducesProblem(ErrorKind.Forbidden, ErrorKind.VersionMismatch, ErrorKind.NotDecided, ErrorKind.NotApproved);
         approvals.MapPost("/{id}/erase", Erase).WithName("Erase")
             .WithSummary("Erases user-provided content from a decided approval and its audit log. Hashes, votes, and the decision are kept. Requires the operator role.")
@@ -90,16 +90,14 @@ internal static class ApprovalEndpoints
     private static Task<Results<ApprovalAnswer, Problem>> Remind(CommandRequest<RevisionBody> request, HttpCommands commands) =>
         commands.SendAsync(request, new ApprovalCommand.Remind(request.Caller), whenChanged: 202, whenRepeated: request.Key is null ? 202 : 200);
 
-    private static Task<Results<ApprovalAnswer, Problem>> Collect(ChangeRequest request, HttpCommands commands) => commands.CollectAsync(request);
-
     private static Task<Results<ApprovalAnswer, Problem>> Cancel(CommandRequest<CancelBody> request, HttpCommands commands) =>
-        commands.SendAsync(request, request.Body.CommandOf(request.Caller));
+        commands.SendAsync(request, request.Body.CommandOf(request.Caller) with { IsWithdrawal = WithdrawalHeader.Read(request.Context) });
 
     private static Task<Results<ApprovalAnswer, Problem>> Override(CommandRequest<OverrideBody> request, HttpCommands commands) =>
         commands.SendAsync(request, request.Body.CommandOf(request.Caller));
 
     private static Task<Results<ApprovalAnswer, Problem>> Revoke(CommandRequest<RevokeBody> request, HttpCommands commands) =>
-        commands.SendAsync(request, request.Body.CommandOf(request.Caller));
+        commands.SendAsync(request, request.Body.CommandOf(request.Caller) with { IsWithdrawal = WithdrawalHeader.Read(request.Context) });
 
     private static Task<Results<ApprovalAnswer, Problem>> Erase(CommandRequest<EraseBody> request, HttpCommands commands) =>
         commands.SendAsync(request, request.Body.CommandOf(request.Caller));

@@ -9,5 +9,5 @@ public sealed record CancelBody(string? Reason, int? Revision) : ICommandBody, I
 {
     public void Check(ValidationErrors errors) => TextRules.Lines(errors, "reason", Reason, TextRules.MaxRemark);
 
-    public ApprovalCommand CommandOf(Caller caller) => new ApprovalCommand.Cancel(caller, Reason);
+    public ApprovalCommand.Cancel CommandOf(Caller caller) => new(caller, Reason);
 }

@@ -15,5 +15,5 @@ public sealed record RevokeBody([property: Required] string? Reason, int? Revisi
         TextRules.Lines(errors, "reason", Reason, TextRules.MaxRemark);
     }
 
-    public ApprovalCommand CommandOf(Caller caller) => new ApprovalCommand.Revoke(caller, Reason!);
+    public ApprovalCommand.Revoke CommandOf(Caller caller) => new(caller, Reason!);
 }

@@ -91,7 +91,7 @@ internal static class VotingEndpoints
     {
         var problem = vote.Failure is { } failure ? Problems.Of(failure) : vote.Result!.Refusal is { } refusal ? Problems.Of(refusal, vote.Result.Approval) : null;
         return problem is null
-            ? new BatchResult(id, StatusCodes.Status200OK, context.DatabaseClock().ViewOf(vote.Result!.Approval!), null)
+            ? new BatchResult(id, StatusCodes.Status200OK, context.StartCheck().ViewOf(vote.Result!.Approval!), null)
             : new BatchResult(id, problem.Status, null, problem.Document(context));
     }
 }

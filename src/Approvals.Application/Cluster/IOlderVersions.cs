@@ -15,4 +15,7 @@ public interface IOlderVersions
     /// <summary>True if a node of a version without the feature is running. It does not prevent such a version from starting.</summary>
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
     Task<bool> IsOneRunningAsync(NewFeature feature, CancellationToken cancellationToken);
+
+    /// <summary>Like <see cref="IsOneRunningAsync"/>, for frequent calls. The answer can be a second old.</summary>
+    Task<bool> WasOneRunningAsync(NewFeature feature, CancellationToken cancellationToken) => IsOneRunningAsync(feature, cancellationToken);
 }

@@ -71,4 +71,7 @@ public enum NewFeature
 
     /// <summary>Freezes and start times, despite which older versions would approve.</summary>
     Freezes,
+
+    /// <summary>The start command and its event, which older versions cannot read. A start never excludes those versions.</summary>
+    Starts,
 }

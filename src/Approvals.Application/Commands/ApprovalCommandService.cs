@@ -103,7 +103,7 @@ public sealed class ApprovalCommandService(
 
         var hasJustDecided = result.Changed && command is ApprovalCommand.CastVote or ApprovalCommand.Override;
         if (hasJustDecided)
-            return result;
+            return result.WithFreezesConfirmed();
         return await result.WithStoredFactsAsync(reader, cancellationToken);
     }
 }

@@ -2,10 +2,11 @@ using Approvals.Application.Gateway;
 using Approvals.Application.Holds;
 using Approvals.Application.Reading;
 using Approvals.Domain;
+using Approvals.Domain.Holds;
 
 namespace Approvals.Application.Commands;
 
-/// <summary>An entity is not told about a collection, a restore or a later freeze, so they are added to its reply.</summary>
+/// <summary>An entity is not told about a start on an older node, a restore or a later freeze, so they are added to its reply.</summary>
 internal static class StoredFacts
 {
     public static async ValueTask<CommandResult> WithStoredFactsAsync(
@@ -18,6 +19,10 @@ internal static class StoredFacts
         var current = approved with { CollectedAt = stored.CollectedAt, RestoredAt = stored.RestoredAt, Freezes = stored.Freezes };
         return result with { Approval = current };
     }
+
+    /// <summary>For a command that has just approved or started. Its commit has confirmed that no freeze covers the approval.</summary>
+    public static CommandResult WithFreezesConfirmed(this CommandResult result) =>
+        result.Approval is Approval.Decided decided ? result with { Approval = decided.Under(FreezeSet.None) } : result;
 
     /// <summary>The cache is enough for a pending request, because its hold is only displayed.</summary>
     public static CommandResult WithHold(this CommandResult result, FreezeCache? freezes)

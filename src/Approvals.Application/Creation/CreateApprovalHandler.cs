@@ -54,6 +54,8 @@ public sealed class CreateApprovalHandler(
                 continue;
             }
 
+            if (result is { Refusal: null, Changed: true, Approval: Approval.Decided })
+                return result.WithFreezesConfirmed();
             if (result.Refusal is null)
                 return result.WithHold(freezes);
 

@@ -3,7 +3,7 @@ using Approvals.Application.Gateway;
 using Approvals.Application.Idempotency;
 using Approvals.Application.Journal;
 using Approvals.Application.Reading;
-using Approvals.Application.Timers;
+using Approvals.Application.Starting;
 using Approvals.Domain;
 using Approvals.Domain.Creation;
 using Approvals.Domain.Participants;
@@ -12,7 +12,7 @@ using Approvals.Domain.Principals;
 namespace Approvals.Application.Creation;
 
 /// <summary>Finds the approval that an idempotency key leads to, and decides whether a retried create may return it.</summary>
-public sealed class IdempotentRetries(IJournal journal, IApprovalReader reader, ICollectedDecisions collected, DatabaseClock clock)
+public sealed class IdempotentRetries(IJournal journal, IApprovalReader reader, ICollectedDecisions collected, StartCheck check)
 {
     private static readonly Refusal KeyOfPreviousOwner = new(RefusalCode.IdempotencyKeyReused, "This Idempotency-Key was already used by a previous owner of your user name. Use a new key.");
 
@@ -44,7 +44,7 @@ public sealed class IdempotentRetries(IJournal journal, IApprovalReader reader, 
         return (id, new IdempotencyKey(scope, scope, key.BodyHash));
     }
 
-    /// <summary>Replaces the result with a refusal if the key led to another person's approval or to an expired or revoked approval.</summary>
+    /// <summary>Replaces the result with a refusal if the key led to another person's approval or to an approval that has lapsed.</summary>
     internal async ValueTask<CommandResult> VerifyAsync(CreateApprovalCommand command, CommandResult result, CancellationToken cancellationToken)
     {
         if (result is { Approval: null, Refusal.Code: RefusalCode.IdempotencyKeyReused })
@@ -57,12 +57,13 @@ public sealed class IdempotentRetries(IJournal journal, IApprovalReader reader, 
         if (IsOfPreviousOwner(earlier, command.Caller))
             return new CommandResult(null, KeyOfPreviousOwner, Changed: false);
         result = await result.WithStoredFactsAsync(reader, cancellationToken);
-        if (result.Approval is not Approval.Decided decided || !clock.HasLapsed(decided))
+        if (result.Approval is not Approval.Decided decided || check.Judge(decided) is not { HasLapsed: true, Refusal: { } refusal })
             return result;
         // Such a decision cannot be collected, so the key is released here.
         if (command.UntilCollected)
             await collected.CollectAsync(decided.Id, ICollectedDecisions.Lapsed, cancellationToken);
-        return new CommandResult(null, decided.Revocation is { } revocation ? Refusal.Revoked(revocation) : Refusal.Expired(decided), Changed: false);
+        // An erasure has the code of a revocation, so that no client asks again automatically.
+        return new CommandResult(null, decided.Erased ? refusal with { Code = RefusalCode.Revoked } : refusal, Changed: false);
     }
 
     /// <returns>The key to continue with if the caller's key has found the request of another workload; otherwise null.</returns>

@@ -12,6 +12,8 @@ public sealed class FreezeCache
 
     private volatile FreezeSet current = FreezeSet.None;
 
+    private volatile TaskCompletionSource nextChange = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
     public FreezeCache(IFreezeStore store)
     {
         this.store = store;
@@ -20,6 +22,9 @@ public sealed class FreezeCache
 
     /// <summary>Raised when a read finds that a freeze was added, was lifted or has expired. Handlers must not block or throw.</summary>
     public event EventHandler? Changed;
+
+    /// <summary>Completes when <see cref="Changed"/> is next raised.</summary>
+    public Task NextChange => nextChange.Task;
 
     /// <summary>At most about a second old while the database is available.</summary>
     public FreezeSet Current => current;
@@ -35,7 +40,12 @@ public sealed class FreezeCache
     {
         var before = current;
         current = await store.LoadAsync(CancellationToken.None);
-        if (current.Changes != before.Changes || current.All.Count != before.All.Count)
-            Changed?.Invoke(this, EventArgs.Empty);
+        if (current.Changes == before.Changes && current.All.Count == before.All.Count)
+            return;
+
+        var completed = nextChange;
+        nextChange = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        completed.SetResult();
+        Changed?.Invoke(this, EventArgs.Empty);
     }
 }

@@ -3,7 +3,7 @@ using Approvals.Application.Journal;
 namespace Approvals.Application.Idempotency;
 
 /// <summary>
-/// Records which decisions their requesters have collected, so that one approval starts one action. All methods throw
+/// Records the collected decisions that start no action; the journal records the starts in the same table. All methods throw
 /// <see cref="JournalUnavailableException"/> if the database is unavailable.
 /// </summary>
 public interface ICollectedDecisions
@@ -23,10 +23,6 @@ public interface ICollectedDecisions
     /// <param name="collector">The same for all retries of one call, and different for any other call.</param>
     Task<bool> CollectAsync(Guid id, string collector, CancellationToken cancellationToken);
 
-    /// <summary>Like <see cref="CollectAsync"/>, but only if the freezes are still those that the caller checked.</summary>
-    /// <param name="freezeChanges">The counter of those freezes.</param>
-    /// <param name="notAfter">The next time at which one of them starts or ends.</param>
-    /// <returns>Null if nothing was collected because the caller must check the freezes again.</returns>
-    Task<bool?> TryCollectAsync(
-        Guid id, string collector, long freezeChanges, DateTimeOffset? notAfter, CancellationToken cancellationToken);
+    /// <summary>Updates the messages that show an approval, after a start that has no event.</summary>
+    Task UpdateMessagesAsync(Guid id, CancellationToken cancellationToken);
 }

@@ -3,6 +3,7 @@ using Approvals.Domain.Allowances;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Inbox;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Starting;
 using Approvals.Domain.Timers;
 using Approvals.Domain.Voting;
 
@@ -21,12 +22,12 @@ public sealed record JournalEntry
     /// The hash of the newest journal row that must still be there. The version alone is not enough, because another writer may have made another
     /// state with the same number of events.
     /// </summary>
-    public string ExpectedHeadHash => IsCheck ? After.HeadHash : Rows[0].PrevHash;
+    public string ExpectedHeadHash => Rows.Count == 0 ? After.HeadHash : Rows[0].PrevHash;
 
     /// <summary>The state after the events. For a check, the state that the entity has in memory.</summary>
     public required Approval After { get; init; }
 
-    /// <summary>The new rows of the journal. Empty for a check, which writes nothing and only confirms version and time.</summary>
+    /// <summary>The new rows of the journal. Empty for a check, and for a <see cref="Start"/> that has no event.</summary>
     public IReadOnlyList<JournalRow> Rows { get; init; } = [];
 
     /// <summary>The entry is rejected while the database's clock is before this time.</summary>
@@ -55,6 +56,9 @@ public sealed record JournalEntry
 
     /// <summary>The entry is rejected if the freezes have a different counter. Null if it does not depend on them.</summary>
     public long? FreezeChanges { get; init; }
+
+    /// <summary>The entry is rejected if another run has claimed the approval, or if an incomplete restore has expired it.</summary>
+    public RunStart? Start { get; init; }
 
     /// <summary>True if the request becomes ready, stops being ready, or waits for a different hold.</summary>
     public bool ChangesReadiness { get; init; }
@@ -92,7 +96,7 @@ public sealed record JournalEntry
     };
 
     /// <summary>True if the entry writes nothing.</summary>
-    public bool IsCheck => Rows.Count == 0;
+    public bool IsCheck => Rows.Count == 0 && Start is null;
 
     /// <summary>Why the database rejected the entry, if its clock showed this time.</summary>
     public Rejection RejectionAt(DateTimeOffset databaseTime) =>

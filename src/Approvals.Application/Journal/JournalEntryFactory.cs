@@ -4,6 +4,7 @@ using Approvals.Domain.Allowances;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Inbox;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Starting;
 using Approvals.Domain.Timers;
 using Approvals.Domain.Voting;
 
@@ -35,6 +36,7 @@ public static class JournalEntryFactory
             NotBefore = results.Max(result => result.NotBefore),
             NotAfter = Earlier(results.Min(result => result.NotAfter), validUntil),
             FreezeChanges = FreezeChangesOf(results),
+            Start = StartOf(results),
             ChangesReadiness = before?.Ready != after.Ready,
             Inbox = rows.Count == 0 ? InboxChanges.None : InboxRow.Changes(before, after),
             Votes = VoteRow.Of(events),
@@ -48,6 +50,10 @@ public static class JournalEntryFactory
 
     private static long? FreezeChangesOf(IReadOnlyList<DecisionResult> results) =>
         results is [var only] ? only.FreezeChanges : results.Min(result => result.FreezeChanges);
+
+    /// <summary>Any later start in the same commit is a repeat by the same run.</summary>
+    private static RunStart? StartOf(IReadOnlyList<DecisionResult> results) =>
+        results is [var only] ? only.Start : results.Select(result => result.Start).FirstOrDefault(start => start is not null);
 
     private static DateTimeOffset? Earlier(DateTimeOffset? one, DateTimeOffset? other) => one is null || other < one ? other : one;
 

@@ -15,6 +15,10 @@ public interface IRelatedRequests
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
     Task<IReadOnlyList<Approval>> FindAsync(Approval approval, CancellationToken cancellationToken);
 
+    /// <summary>The latest started approval that had this request's reusable idempotency key; null if there is none.</summary>
+    /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
+    Task<Approval.Decided?> FindPredecessorAsync(Approval approval, CancellationToken cancellationToken);
+
     /// <summary>True if the user who started a request has been deactivated.</summary>
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
     Task<bool> HasStarterLeftAsync(Approval approval, CancellationToken cancellationToken);

@@ -47,7 +47,10 @@ public sealed class RequestNoticeReader(IRelatedRequests requests, IDisplayNames
         var restore = RequestNotices.OfRestore(await requests.FindRestoreAsync(approval, token));
         if (approval.Request.Administration is not null)
             return restore;
-        var notices = new RequestNotices(approval, await requests.FindAsync(approval, token), mayRead);
+        var notices = new RequestNotices(approval, await requests.FindAsync(approval, token), mayRead)
+        {
+            Predecessor = await requests.FindPredecessorAsync(approval, token),
+        };
         var departed = await requests.HasStarterLeftAsync(approval, token) ? approval.Request.StartedBy : null;
         List<Principal> named = [.. notices.Rejection?.Decision.By ?? [], .. remarks.Authors];
         if (departed is not null)

@@ -51,7 +51,7 @@ public sealed class DatabaseClock(TimeProvider time)
     /// <summary>The freeze or start time that holds the request now; null if there is none.</summary>
     public Hold? HoldOf(Approval approval) => approval.HoldAt(NowFor(approval));
 
-    /// <summary>The whole approval as of now.</summary>
+    /// <summary>The whole approval as of now, as a description of what has happened.</summary>
     public ApprovalView ViewOf(Approval approval) => ApprovalView.Of(approval, NowFor(approval));
 
     /// <summary>The approval as a list item, as of now.</summary>
@@ -69,10 +69,10 @@ public sealed class DatabaseClock(TimeProvider time)
     public void Correct(DateTimeOffset databaseTime, long askedAt) => Compare(databaseTime, askedAt, TimeSpan.Zero);
 
     /// <summary>Only an approval that can expire or be held needs a reading, so a node without one can answer for all others.</summary>
-    private DateTimeOffset NowFor(Approval approval)
+    internal DateTimeOffset NowFor(Approval approval, FreezeSet? freezes = null)
     {
         var canExpire = approval is Approval.Decided { ValidUntil: not null, Revocation: null };
-        var canBeHeld = approval.Freezes?.All.Count > 0 || approval is Approval.Pending { Request.NotBefore: not null };
+        var canBeHeld = (freezes ?? approval.Freezes)?.All.Count > 0 || approval is Approval.Pending { Request.NotBefore: not null };
         if (!canExpire && !canBeHeld)
             return approval.UpdatedAt;
 

@@ -8,6 +8,7 @@ using Approvals.Domain;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Starting;
 
 namespace Approvals.Channels.Deliveries;
 
@@ -140,7 +141,7 @@ internal sealed class DeliverySender : ReceiveActor
         var result = await TryAsync(async cancellationToken =>
         {
             message = await WithFreezesAsync(message, cancellationToken);
-            if (!channel.IsForPeople && message.Approval is Approval.Decided && message.Approval.HoldAt(message.Now) is not null)
+            if (!channel.IsForPeople && WaitsForFreeze(message))
                 return SendResult.Frozen;
             if (channel.IsForPeople)
                 message = WithoutLinks(message, await services.Members.FindUnreadableAsync(deliveries, cancellationToken));
@@ -167,6 +168,10 @@ internal sealed class DeliverySender : ReceiveActor
             result = delivered with { Reference = null };
         return new Attempt(result, at, services.Time.GetElapsedTime(started), minimalReason ?? (isLinkOnly ? LinkOnlyReason : null));
     }
+
+    private static bool WaitsForFreeze(OutgoingMessage message) =>
+        message.Approval is Approval.Decided { IsUnused: true, Freezes: { } freezes } approval
+        && StartRules.Judge(approval, freezes, message.Now) is StartVerdict.Wait;
 
     /// <summary>A program acts on an approval, so its message needs the freezes from the database. The cache is enough for text.</summary>
     private async Task<OutgoingMessage> WithFreezesAsync(OutgoingMessage message, CancellationToken cancellationToken)

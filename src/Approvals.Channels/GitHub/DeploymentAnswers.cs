@@ -2,6 +2,7 @@ using Approvals.Application.Holds;
 using Approvals.Application.Reading;
 using Approvals.Application.Timers;
 using Approvals.Domain;
+using Approvals.Domain.Starting;
 using Microsoft.Extensions.Logging;
 
 namespace Approvals.Channels.GitHub;
@@ -17,9 +18,10 @@ public sealed class DeploymentAnswers(
         Approval.Decided approval, GitHubDeployment deployment, long run, CancellationToken cancellationToken)
     {
         approval = await ReadAgainAsync(approval, cancellationToken);
-        if (await CheckFreezesAsync(approval, cancellationToken) is { } frozen)
-            return frozen;
-        var counts = Counts(approval);
+        var verdict = await JudgeAsync(approval, cancellationToken);
+        if (verdict is StartVerdict.Wait)
+            return verdict.Refusal;
+        var counts = verdict is StartVerdict.Go;
         var review = new DeploymentReview(deployment.Environment, counts ? "approved" : "rejected", DecisionText.Comment(approval, counts, links.Approval(approval.Id)));
         try
         {
@@ -46,9 +48,10 @@ public sealed class DeploymentAnswers(
         if ((await github.StatesAsync(deployment.Repository, id, cancellationToken)).Count > 0)
             return null;
         approval = await ReadAgainAsync(approval, cancellationToken);
-        if (await CheckFreezesAsync(approval, cancellationToken) is { } frozen)
-            return frozen;
-        var counts = Counts(approval);
+        var verdict = await JudgeAsync(approval, cancellationToken);
+        if (verdict is StartVerdict.Wait)
+            return verdict.Refusal;
+        var counts = verdict is StartVerdict.Go;
         var state = new DeploymentState(counts ? "queued" : "failure", DecisionText.Line(approval, counts), links.Approval(approval.Id));
         if (!counts)
         {
@@ -71,18 +74,16 @@ public sealed class DeploymentAnswers(
         return null;
     }
 
-    /// <summary>Refuses an approval that a freeze covers. An earlier use makes no difference, because each run is a new action.</summary>
-    public async Task<Refusal?> CheckFreezesAsync(Approval.Decided approval, CancellationToken cancellationToken)
-    {
-        var unused = approval with { CollectedAt = null, Result = null, Redemptions = [] };
-        var current = await freezes.ReadAsync(cancellationToken);
-        return current.HoldOf(unused, clock.RequireNow()) is { } hold ? Refusal.Frozen(hold) : null;
-    }
+    /// <summary>Refuses an approval that a freeze covers.</summary>
+    public async Task<Refusal?> CheckFreezesAsync(Approval.Decided approval, CancellationToken cancellationToken) =>
+        (await JudgeAsync(approval, cancellationToken) as StartVerdict.Wait)?.Refusal;
+
+    /// <summary>Says whether a deployment may start now, by the freezes in the database.</summary>
+    private async Task<StartVerdict> JudgeAsync(Approval.Decided approval, CancellationToken cancellationToken) =>
+        StartRules.Judge(approval, await freezes.ReadAsync(cancellationToken), clock.RequireNow());
 
     /// <summary>The approval may have been revoked during the calls to GitHub that came before.</summary>
     private async Task<Approval.Decided> ReadAgainAsync(Approval.Decided approval, CancellationToken cancellationToken) =>
         await reader.FindAsync(approval.Id, cancellationToken) as Approval.Decided
         ?? throw new InvalidOperationException($"The decision on approval {approval.Id} is no longer stored.");
-
-    private bool Counts(Approval.Decided approval) => approval.Decision.Outcome == Outcome.Approved && !clock.HasLapsed(approval);
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Approvals.Domain;
+using Approvals.Domain.Holds;
 using Approvals.Domain.Preferences;
 using CloudNative.CloudEvents;
 using CloudNative.CloudEvents.SystemTextJson;
@@ -28,8 +29,12 @@ public static class WebhookBody
     /// </summary>
     private static ApprovalView DataOf(OutgoingMessage message)
     {
-        var view = ApprovalView.Of(message.Approval, message.Now);
-        return message.Event == NotificationKind.Decided && view.EffectiveStatus is EffectiveStatus.Expired or EffectiveStatus.Revoked
+        if (message.Event != NotificationKind.Decided)
+            return ApprovalView.Of(message.Approval, message.Now);
+
+        // Only a preview or a sample has no freezes. The sender reads them for every delivery.
+        var view = ApprovalView.ForProgram(message.Approval, message.Approval.Freezes ?? FreezeSet.None, message.Now);
+        return view.EffectiveStatus is EffectiveStatus.Expired or EffectiveStatus.Revoked
             ? view with { Status = ApprovalStatus.Cancelled, Decision = view.Decision! with { Outcome = Outcome.Cancelled } }
             : view;
     }

@@ -96,9 +96,7 @@ public static class ChainVerifier
             given = given with { Votes = [.. votes] };
         }
 
-        // No event records a collection, a restore or the current freezes.
-        var recorded = approval is Approval.Decided decided ? decided with { CollectedAt = null, RestoredAt = null } : approval;
-        var different = MembersOf(recorded with { Freezes = null }).Zip(MembersOf(given))
+        var different = MembersOf(WithoutUnrecordedFacts(approval)).Zip(MembersOf(WithoutUnrecordedFacts(given)))
             .Where(pair => pair.First.Value.GetRawText() != pair.Second.Value.GetRawText())
             .Select(pair => JsonNamingPolicy.KebabCaseLower.ConvertName(pair.First.Name).Replace('-', ' ')).ToList();
         // The conditions of an automatic approval are in no view, but receipts sign them.
@@ -112,6 +110,24 @@ public static class ChainVerifier
         if (different.Count == 0 && !RightsOf(approval).SequenceEqual(RightsOf(given)))
             different.Add("voting rights");
         return different.Count == 0 ? null : $"The approval's stored state does not match its events. Fields that differ: {string.Join(", ", different)}.";
+    }
+
+    /// <summary>
+    /// No event records a restore, the current freezes, or a start beside version 0.5.0. That version also drops the reason codes when it
+    /// changes a request.
+    /// </summary>
+    private static Approval WithoutUnrecordedFacts(Approval approval)
+    {
+        if (approval is not Approval.Decided decided)
+            return approval with { Freezes = null };
+        return decided with
+        {
+            Freezes = null,
+            CollectedAt = null,
+            RestoredAt = null,
+            Decision = decided.Decision with { ReasonCode = null },
+            Revocation = decided.Revocation is { } revocation ? revocation with { ReasonCode = null } : null,
+        };
     }
 
     /// <summary>No view has the grounds on which a ready request will be approved.</summary>

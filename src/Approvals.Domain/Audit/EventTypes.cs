@@ -30,6 +30,7 @@ public static class EventTypes
         ("hold-changed", typeof(ApprovalEvent.HoldChanged), DomainJson.Compact.HoldChanged),
         ("reopened", typeof(ApprovalEvent.Reopened), DomainJson.Compact.Reopened),
         ("exempted", typeof(ApprovalEvent.Exempted), DomainJson.Compact.Exempted),
+        ("started", typeof(ApprovalEvent.Started), DomainJson.Compact.Started),
     ];
 
     private static readonly Dictionary<Type, string> NamesByType = All.ToDictionary(entry => entry.Type, entry => entry.Name);

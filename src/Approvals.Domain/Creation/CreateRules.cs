@@ -76,7 +76,7 @@ internal static class CreateRules
         // Released hooks ask again after a timeout, so waiting for one would never end.
         if (HoldRules.WhyWaitIsTooShort(context) is { } reason)
         {
-            context.Raise(ApprovalEvent.Decided.Rejection(Cause.Auto, []) with { Reason = reason });
+            context.Raise(ApprovalEvent.Decided.Rejection(Cause.Auto, []) with { Reason = reason, ReasonCode = ReasonCode.Frozen });
             return;
         }
 

@@ -23,9 +23,9 @@ internal static class ExemptionRules
 
     private static GuardResult? MustBePendingOrValid(DecisionContext context) => context.Approval switch
     {
-        Approval.Decided { Erased: true } => GuardResult.Refused(RefusalCode.Erased, "The approval was erased."),
+        Approval.Decided { Erased: true } => GuardResult.Refused(Refusal.Erased),
         Approval.Decided { Decision.Outcome: not Outcome.Approved } decided => GuardResult.Refused(Refusal.AlreadyDecided(decided)),
-        Approval.Decided decided when decided.StatusWithoutFreezesAt(context.Now) != EffectiveStatus.Approved =>
+        Approval.Decided decided when decided.EffectiveStatusAt(context.Now) != EffectiveStatus.Approved =>
             GuardResult.Refused(Refusal.Expired(decided)),
         _ => null,
     };

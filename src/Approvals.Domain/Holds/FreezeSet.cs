@@ -14,7 +14,7 @@ public sealed record FreezeSet(long Changes, IReadOnlyList<Freeze> All)
     public IEnumerable<Freeze> Covering(Approval approval, DateTimeOffset now) =>
         All.Count > 0 && CanBeFrozen(approval, now) ? ApplyingTo(approval, now) : [];
 
-    /// <summary>The current hold that ends last; null if there is none.</summary>
+    /// <summary>The current hold of a pending request that ends last; null if there is none.</summary>
     public Hold? HoldOf(Approval approval, DateTimeOffset now) => LongestHoldOf(approval, now)?.Hold;
 
     /// <summary>The freeze that keeps anything from starting under a valid approval, including a retry or a later job.</summary>
@@ -39,9 +39,12 @@ public sealed record FreezeSet(long Changes, IReadOnlyList<Freeze> All)
 
     internal (Hold Hold, Guid? Freeze)? LongestHoldOf(Approval approval, DateTimeOffset now)
     {
-        var isReady = approval is Approval.Decided || approval.Ready is not null;
-        var freeze = IsUnused(approval) ? LongestFreezeOf(approval, now) : null;
-        var start = approval is Approval.Pending ? approval.Request.NotBefore : null;
+        if (approval is not Approval.Pending)
+            return null;
+
+        var isReady = approval.Ready is not null;
+        var freeze = LongestFreezeOf(approval, now);
+        var start = approval.Request.NotBefore;
         if (start > now && (freeze is null || freeze.Until < start))
             return (new Hold(HoldKind.StartTime, null, start, isReady), null);
         return freeze is null ? null : (new Hold(HoldKind.Freeze, freeze.Reason, freeze.Until, isReady), freeze.Id);
@@ -61,12 +64,9 @@ public sealed record FreezeSet(long Changes, IReadOnlyList<Freeze> All)
     {
         { Request.Administration: not null } => false,
         Approval.Pending => true,
-        Approval.Decided { Decision.Cause: not Cause.Override } => approval.StatusWithoutFreezesAt(now) == EffectiveStatus.Approved,
+        Approval.Decided { Decision.Cause: not Cause.Override } => approval.EffectiveStatusAt(now) == EffectiveStatus.Approved,
         _ => false,
     };
-
-    private static bool IsUnused(Approval approval) =>
-        approval is Approval.Pending or Approval.Decided { CollectedAt: null, Redemptions.Count: 0, Result: null };
 
     private Freeze? LongestFreezeOf(Approval approval, DateTimeOffset now) =>
         Covering(approval, now).MaxBy(freeze => freeze.Until ?? DateTimeOffset.MaxValue);

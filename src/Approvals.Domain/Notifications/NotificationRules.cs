@@ -57,6 +57,8 @@ public static class NotificationRules
     {
         if (recorded.Event is ApprovalEvent.Erased { Call: not null } or ApprovalEvent.Exempted)
             return [new Notification(recorded.Version, Erasure, Notification.Nobody) { Channels = [], Priority = after.Request.Priority }];
+        if (recorded.Event is ApprovalEvent.Started)
+            return ForStart(after, recorded.Version);
         // A request that was approved at once, by its condition or an allowance, asks nobody for a vote. Only its decision is notified.
         if (KindOf(recorded.Event) is not { } kind)
             return [];
@@ -71,6 +73,20 @@ public static class NotificationRules
             ? [.. after.Request.NotifyChannels.Union([ChannelNames.InApp], StringComparer.Ordinal)]
             : after.Request.NotifyChannels;
         return [.. recipients.Select(recipient => new Notification(recorded.Version, kind, recipient) { Channels = channels, Priority = after.Request.Priority })];
+    }
+
+    /// <summary>A start notifies nobody. Like a successful result, it updates the messages that show the decision.</summary>
+    private static IReadOnlyList<Notification> ForStart(Approval started, int version)
+    {
+        var wasNeverPending = started is Approval.Decided decided && decided.Decision.At == started.CreatedAt;
+        if (wasNeverPending && IsApprovedForWaitingService(started) && !NotifiedUsers(started).Any())
+            return [];
+        var update = new Notification(version, NotificationKind.ResultReported, Notification.Nobody)
+        {
+            Channels = [],
+            Priority = started.Request.Priority,
+        };
+        return [update];
     }
 
     /// <summary>A request that is ready when it is created asks for no vote. It is pending, so webhooks still learn of it.</summary>

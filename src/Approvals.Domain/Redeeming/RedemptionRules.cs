@@ -1,5 +1,6 @@
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Starting;
 
 namespace Approvals.Domain.Redeeming;
 
@@ -13,11 +14,12 @@ internal static class RedemptionRules
         ?? UnderPolicy(context, command)
         ?? KeyReused(context, command)
         ?? Guard.MustMatchVersion(context, command)
-        ?? Approved(context, command)
+        ?? MayStart(context)
+        ?? NotInLastSecond(context)
+        ?? SameContext(context.Approval!, command)
         ?? CauseAllowed((Approval.Decided)context.Approval!, command)
         ?? NoVoteAfterReset(context.Approval!, command)
         ?? RedeemedBefore(context, command)
-        ?? NotFrozen(context, command)
         ?? context.Accept(command, command.Caller, new ApprovalEvent.Redeemed(RedemptionOf((Approval.Decided)context.Approval!, command, context.Now)));
 
     private static GuardResult? OnlyRequester(DecisionContext context, ApprovalCommand.Redeem command) => context.Approval!.IsRequester(command.Caller)
@@ -35,26 +37,25 @@ internal static class RedemptionRules
     private static GuardResult? KeyReused(DecisionContext context, ApprovalCommand.Redeem command) =>
         Guard.Replay(context, command) is { Refusal: not null } refused ? refused : null;
 
-    private static GuardResult? Approved(DecisionContext context, ApprovalCommand.Redeem command) => context.Approval switch
-    {
-        Approval.Decided { Erased: true } => GuardResult.Refused(RefusalCode.Erased, "The approval was erased."),
-        Approval.Decided { Decision.Outcome: not Outcome.Approved } decided =>
-            GuardResult.Refused(RefusalCode.NotApproved, $"The request was {decided.Decision.Outcome.ToString().ToLowerInvariant()}."),
-        Approval.Decided decided when decided.StatusWithoutFreezesAt(context.Now) != EffectiveStatus.Approved =>
-            GuardResult.Refused(Refusal.Expired(decided)),
-        // In its last second an approval gives no token, because that would have ended already.
-        Approval.Decided { ValidUntil: { } last } decided when WholeSeconds(last) <= context.Now =>
-            GuardResult.Refused(Refusal.Expired(decided)),
-        Approval.Decided decided when command.ContextHash is { } seen && seen != decided.Request.ContextHash =>
-            GuardResult.Refused(RefusalCode.ContextMismatch, $"The context hash does not match. The approved context has the hash {decided.Request.ContextHash}."),
-        Approval.Decided => null,
-        _ => GuardResult.Refused(RefusalCode.NotDecided, "The request is still pending."),
-    };
-
-    private static GuardResult? NotFrozen(DecisionContext context, ApprovalCommand.Redeem command) =>
-        !command.IsCollected && context.ConsultFreezes().HoldOf(context.Approval!, context.Now) is { } hold
-            ? GuardResult.Refused(Refusal.Frozen(hold))
+    private static GuardResult? MayStart(DecisionContext context) =>
+        StartRules.Judge(context.Approval!, context.RequireFreezes(), context.Now).Refusal is { } refusal
+            ? GuardResult.Refused(refusal.WithRevocationAsExpiry())
             : null;
+
+    /// <summary>A token from the last second of an approval would already have expired.</summary>
+    private static GuardResult? NotInLastSecond(DecisionContext context) =>
+        context.Approval is Approval.Decided { ValidUntil: { } last } decided && WholeSeconds(last) <= context.Now
+            ? GuardResult.Refused(Refusal.Expired(decided))
+            : null;
+
+    private static GuardResult? SameContext(Approval approval, ApprovalCommand.Redeem command)
+    {
+        var approved = approval.Request.ContextHash;
+        if (command.ContextHash is null || command.ContextHash == approved)
+            return null;
+        var detail = $"The context hash does not match. The approved context has the hash {approved}.";
+        return GuardResult.Refused(RefusalCode.ContextMismatch, detail);
+    }
 
     private static GuardResult? CauseAllowed(Approval.Decided approval, ApprovalCommand.Redeem command) => command.AllowedCauses?.Contains(approval.Decision.Cause) == false
         ? GuardResult.Refused(

@@ -33,7 +33,7 @@ internal static class ResultRules
 
     private static GuardResult? MustAwaitResult(Approval approval) => approval switch
     {
-        Approval.Decided { Erased: true } => GuardResult.Refused(RefusalCode.Erased, "The approval was erased."),
+        Approval.Decided { Erased: true } => GuardResult.Refused(Refusal.Erased),
         Approval.Decided { Decision.Outcome: not Outcome.Approved } decided => GuardResult.Refused(
             RefusalCode.NotApproved, $"The request was {Word(decided.Decision.Outcome)}, so it cannot have a result."),
         Approval.Decided { Result: { } result } => GuardResult.Refused(

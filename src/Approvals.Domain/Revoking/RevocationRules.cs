@@ -33,6 +33,8 @@ internal static class RevocationRules
     private static GuardResult Record(DecisionContext context, ApprovalCommand.Revoke command)
     {
         AllowanceRules.EndBecause(context, AllowanceEnd.Revocation);
-        return context.Accept(command, command.Caller, new ApprovalEvent.Revoked(context.Approval!.NameOf(command.Caller), command.Reason));
+        var revoked = new ApprovalEvent.Revoked(context.Approval!.NameOf(command.Caller), command.Reason);
+        var code = Guard.WithdrawalCodeOf(context, command.Caller, command.IsWithdrawal);
+        return context.Accept(command, command.Caller, revoked with { ReasonCode = code });
     }
 }

@@ -59,7 +59,7 @@ internal static class TimerRules
 
         var outcome = pending.Ready is null ? SilenceRule.AtTimeout(pending, context.Evidence, context.Now) : null;
         if (outcome is not { Passes: true })
-            context.Raise(ApprovalEvent.Decided.Rejection(Cause.Timeout, []) with { Reason = ReasonOfTimeout(context, outcome) }, due);
+            context.Raise(RejectionAtTimeout(context, outcome), due);
         else if (outcome.OpensNextStage)
             OpenAfterSilence(context, due);
         else
@@ -67,15 +67,19 @@ internal static class TimerRules
     }
 
     /// <summary>Names a freeze even if votes were missing too, so that a hook does not fall back to its local prompt.</summary>
-    private static string? ReasonOfTimeout(DecisionContext context, SilenceOutcome? outcome)
+    private static ApprovalEvent.Decided RejectionAtTimeout(DecisionContext context, SilenceOutcome? outcome)
     {
+        var rejection = ApprovalEvent.Decided.Rejection(Cause.Timeout, []);
         var hold = context.Pending.Ready?.Hold ?? context.ConsultFreezes().HoldOf(context.Pending, context.Now);
-        return hold switch
+        var reasonOfHold = hold switch
         {
             { Ready: true } => $"The request timed out while it was on hold. {hold.Describe()}",
             { Kind: HoldKind.Freeze } => $"{outcome?.Reason ?? "The request did not get its approvals in time."} {hold.Describe()}",
-            _ => outcome?.Reason,
+            _ => null,
         };
+        if (reasonOfHold is null)
+            return rejection with { Reason = outcome?.Reason };
+        return rejection with { Reason = reasonOfHold, ReasonCode = ReasonCode.Frozen };
     }
 
     private static ApprovalGrounds GroundsOfSilence(Approval approval, DateTimeOffset due) =>

@@ -20,13 +20,22 @@ public static class HoldText
         if (hold is { Kind: HoldKind.StartTime, Until: { } startTime })
             return $"{start} until its start time, {writeTime(startTime)}.";
 
-        var end = hold.Until is { } until ? $"ends on {writeTime(until)}" : "is lifted";
-        var reason = string.IsNullOrWhiteSpace(hold.Reason) ? "" : $" (“{NoticeText.Line(hold.Reason, MaxReason)}”)";
-        var text = $"{start} until the freeze{reason} {end}.";
+        var text = $"{start} until {EndOfFreeze(hold, writeTime)}.";
         if (!hold.Ready)
             text += " An operator can lift the freeze or exempt the request at any time.";
         if (!hold.Ready && validForMs is { } validity)
             text += $" The request is rejected if the freeze delays it by over {ValueText.Parts(TimeSpan.FromMilliseconds(validity))}.";
         return notBefore is { } earliest ? $"{text} Its start time is {writeTime(earliest)}." : text;
+    }
+
+    /// <summary>For an approval that a freeze covers. Its action may already have run.</summary>
+    public static string OfStart(Hold freeze, Func<DateTimeOffset, string> writeTime) =>
+        $"New starts under this approval are frozen until {EndOfFreeze(freeze, writeTime)}.";
+
+    private static string EndOfFreeze(Hold freeze, Func<DateTimeOffset, string> writeTime)
+    {
+        var end = freeze.Until is { } until ? $"ends on {writeTime(until)}" : "is lifted";
+        var reason = string.IsNullOrWhiteSpace(freeze.Reason) ? "" : $" (“{NoticeText.Line(freeze.Reason, MaxReason)}”)";
+        return $"the freeze{reason} {end}";
     }
 }

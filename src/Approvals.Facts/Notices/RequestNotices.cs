@@ -15,6 +15,9 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     private const int LongestValue = 40;
     private const int MostNames = 3;
 
+    /// <summary>The started approval whose idempotency key this request reuses; null if there is none.</summary>
+    public Approval.Decided? Predecessor { get; init; }
+
     /// <summary>The rejection to show. A later approval of the same request has settled it.</summary>
     public Approval.Decided? Rejection => field ??= Known.OfType<Approval.Decided>()
         .Where(other => other is { Erased: false, Decision: { Outcome: Outcome.Rejected, Cause: Cause.Votes or Cause.Override } })
@@ -80,12 +83,13 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     private RequestNotice? AlreadyRan()
     {
         var last = Known.OfType<Approval.Decided>()
-            .Where(other => !other.Erased && RunTimeOf(other) is not null)
             .Where(other => HasSameOrigin(other) && (IsSameAction(other) || RunIdentity.HasSameSql(approval.Request, other.Request)))
+            .Append(Predecessor).OfType<Approval.Decided>()
+            .Where(other => !other.Erased && RunTimeOf(other) is not null)
             .MaxBy(RunTimeOf);
         if (last is null)
             return null;
-        var subject = IsSameAction(last) ? "This" : "The same SQL";
+        var subject = SubjectOfRun(last);
         if (!mayRead(last))
             return new RequestNotice($"{subject} was already started under an earlier approval");
         var (verb, detail) = last.Result?.Outcome switch
@@ -95,6 +99,13 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
             _ => ("already ran", " and succeeded."),
         };
         return new RequestNotice($"{subject} {verb}") { At = RunTimeOf(last), Detail = detail, Related = last.Id };
+    }
+
+    private string SubjectOfRun(Approval earlier)
+    {
+        if (IsSameAction(earlier))
+            return "This";
+        return earlier.Id == Predecessor?.Id ? "The previous request of this run" : "The same SQL";
     }
 
     private RequestNotice? Newer()

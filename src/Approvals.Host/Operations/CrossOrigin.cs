@@ -12,7 +12,11 @@ public static class CrossOrigin
 {
     // Cache-Control, because libraries for server-sent events send it, and the headers of a trace, which an approval keeps.
     private static readonly string[] Sent =
-        ["Authorization", "Content-Type", "If-Match", "If-None-Match", "Idempotency-Key", "Last-Event-ID", "Cache-Control", "traceparent", "tracestate"];
+    [
+        "Authorization", "Content-Type", "If-Match", "If-None-Match", "Idempotency-Key", "Last-Event-ID", "Cache-Control", "traceparent",
+        "tracestate", "Approval-Reason-Code",
+    ];
+
     private static readonly string[] Shown = ["ETag", "Location", "Retry-After", "RateLimit", "RateLimit-Policy", "Approval-Status"];
 
     public static void UseCrossOrigin(this WebApplication app)

@@ -63,6 +63,8 @@ public static class RequestLog
         _ when context.Request.Path.StartsWithSegments("/health", StringComparison.OrdinalIgnoreCase) => LogEventLevel.Debug,
         // The caller of a gate chose these status codes, so they are no failures.
         _ when context.Response.Headers.ContainsKey(DecisionEndpoints.StatusHeader) => LogEventLevel.Debug,
+        // A start that has to wait is not an error.
+        StatusCodes.Status408RequestTimeout when context.Response.Headers.RetryAfter.Count > 0 => LogEventLevel.Debug,
         >= 500 => LogEventLevel.Warning,
         >= 400 => LogEventLevel.Information,
         // A WebSocket lasts for as long as its client is connected. Over HTTP/2 it has the method CONNECT and the status 200.

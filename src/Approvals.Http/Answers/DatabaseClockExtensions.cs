@@ -1,3 +1,4 @@
+using Approvals.Application.Starting;
 using Approvals.Application.Timers;
 
 namespace Approvals.Http.Answers;
@@ -6,4 +7,6 @@ namespace Approvals.Http.Answers;
 public static class DatabaseClockExtensions
 {
     public static DatabaseClock DatabaseClock(this HttpContext context) => context.RequestServices.GetRequiredService<DatabaseClock>();
+
+    public static StartCheck StartCheck(this HttpContext context) => context.RequestServices.GetRequiredService<StartCheck>();
 }

@@ -13,6 +13,8 @@ public sealed record ErrorKind(string Code, int Status, string Title)
     public static readonly ErrorKind SignInRequired = new("sign-in-required", 403, "A recent sign-in is required");
     public static readonly ErrorKind NotFound = new("not-found", 404, "Resource not found");
     public static readonly ErrorKind MethodNotAllowed = new("method-not-allowed", 405, "The HTTP method is not allowed");
+    public static readonly ErrorKind StartAwaitsDecision = new("not-decided", 408, "The action cannot start before the decision");
+    public static readonly ErrorKind StartAwaitsLift = new("frozen", 408, "The action cannot start during a freeze");
     public static readonly ErrorKind AlreadyDecided = new("already-decided", 409, "The request has already been decided");
     public static readonly ErrorKind AlreadyCollected = new("already-collected", 409, "The decision has already been collected");
     public static readonly ErrorKind NotDecided = new("not-decided", 409, "The request is still pending");
@@ -33,6 +35,7 @@ public sealed record ErrorKind(string Code, int Status, string Title)
     public static readonly ErrorKind ExpiredByKey = new("expired", 409, "The approval for this Idempotency-Key has expired");
     public static readonly ErrorKind Revoked = new("revoked", 409, "The approval for this Idempotency-Key was revoked");
     public static readonly ErrorKind Expired = new("expired", 410, "The approval has expired");
+    public static readonly ErrorKind StartRevoked = new("revoked", 410, "The approval was revoked");
     public static readonly ErrorKind Erased = new("erased", 410, "The approval was erased");
     public static readonly ErrorKind VersionMismatch = new("version-mismatch", 412, "The approval has changed");
     public static readonly ErrorKind TooLarge = new("too-large", 413, "The request body is too large");
@@ -48,7 +51,7 @@ public sealed record ErrorKind(string Code, int Status, string Title)
     public static IReadOnlyList<ErrorKind> All { get; } =
     [
         InvalidRequest, Unauthenticated, Forbidden, NotAnApprover, SelfApproval, PolicyViolation, NotFound, MethodNotAllowed, AlreadyDecided, AlreadyCollected, NotDecided, NotVerified,
-        Frozen,
+        Frozen, StartAwaitsDecision, StartAwaitsLift, StartRevoked,
         AlreadyVoted, TooMany, StageNotOpen, DelegationRefused, InFlight, NotApproved, AlreadyRedeemed, ContextMismatch, NameTaken, ExpiredByKey, Revoked, Expired, Erased, VersionMismatch, TooLarge, UnsupportedMediaType, IdempotencyKeyReused, CommentRequired,
         InvalidInputs, InputsConflict, AlreadyReported, ChangeRefused, ApprovalRequired, SignInRequired, EmailFailed, RateLimited,
         Internal, Unavailable,

@@ -57,7 +57,7 @@ public sealed record Problem(ErrorKind Kind, string Detail, IReadOnlyDictionary<
         Code = Kind.Code,
         TraceId = TraceIdOf(httpContext),
         Errors = Errors is { Count: > 0 } ? Errors : null,
-        Approval = Approval is null ? null : httpContext.DatabaseClock().ViewOf(Approval),
+        Approval = Approval is null ? null : httpContext.StartCheck().ViewOf(Approval),
         AppliesItself = AppliesItself ? true : null,
     };
 

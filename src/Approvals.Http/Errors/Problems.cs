@@ -31,6 +31,20 @@ public static class Problems
         };
     }
 
+    /// <summary>The response to a refused start. The status 408 lets <c>curl --retry</c> wait without a loop.</summary>
+    public static Problem OfStart(Refusal refusal, Approval? approval)
+    {
+        var problem = new Problem(KindOf(refusal.Code), refusal.Detail) { Approval = approval };
+        return refusal.Code switch
+        {
+            RefusalCode.NotDecided => problem with { Kind = ErrorKind.StartAwaitsDecision, RetryAfter = 1 },
+            RefusalCode.Frozen => problem with { Kind = ErrorKind.StartAwaitsLift, RetryAfter = 1 },
+            RefusalCode.Revoked => problem with { Kind = ErrorKind.StartRevoked },
+            RefusalCode.NotApproved or RefusalCode.AlreadyCollected or RefusalCode.Expired => problem,
+            _ => problem with { Approval = null },
+        };
+    }
+
     public static Problem Of(Exception failure) => failure switch
     {
         ProblemException refused => refused.Problem,

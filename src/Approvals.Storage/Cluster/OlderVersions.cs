@@ -35,6 +35,7 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time, ILo
         [NewFeature.Passkeys] = new(database, time, log, since: 51),
         [NewFeature.SignInAge] = new(database, time, log, since: 51),
         [NewFeature.Freezes] = new(database, time, log, since: 52),
+        [NewFeature.Starts] = new(database, time, log, since: 53),
     };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)
@@ -46,11 +47,33 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time, ILo
     public Task<bool> IsOneRunningAsync(NewFeature feature, CancellationToken cancellationToken) =>
         questions[feature].ReadAsync(cancellationToken);
 
-    /// <param name="since">The migration from which on a program knows the feature.</param>
-    private sealed class Question(SqlDatabase database, TimeProvider time, ILogger? log, int since)
+    public Task<bool> WasOneRunningAsync(NewFeature feature, CancellationToken cancellationToken) =>
+        database.Dialect == SqlDialect.Sqlite ? Task.FromResult(false) : questions[feature].ReadRecentAsync().WaitAsync(cancellationToken);
+
+    /// <summary>Shares one call among all callers within a second.</summary>
+    private sealed class RecentAnswer(TimeProvider time)
     {
         private static readonly TimeSpan KnownFor = TimeSpan.FromSeconds(1);
 
+        private readonly Lock gate = new();
+        private Task<bool> answer = Task.FromResult(true);
+        private long? askedAt;
+
+        public Task<bool> GetAsync(Func<Task<bool>> ask)
+        {
+            lock (gate)
+            {
+                if (askedAt is { } at && time.GetElapsedTime(at) < KnownFor && !answer.IsFaulted)
+                    return answer;
+                askedAt = time.GetTimestamp();
+                return answer = ask();
+            }
+        }
+    }
+
+    /// <param name="since">The migration from which on a program knows the feature.</param>
+    private sealed class Question(SqlDatabase database, TimeProvider time, ILogger? log, int since)
+    {
         // A node that is silent for longer was removed by the others, and ends when it comes back. One that starts is found a second after its first heartbeat.
         private readonly string isUp = database.Dialect.Either(
             $"""
@@ -60,20 +83,12 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time, ILo
             """,
             "false");
 
-        private readonly Lock gate = new();
-        private Task<bool> answer = Task.FromResult(true);
-        private long? askedAt;
+        private readonly RecentAnswer shutOut = new(time);
+        private readonly RecentAnswer read = new(time);
 
-        public Task<bool> IsOneUpAsync()
-        {
-            lock (gate)
-            {
-                if (askedAt is { } at && time.GetElapsedTime(at) < KnownFor && !answer.IsFaulted)
-                    return answer;
-                askedAt = time.GetTimestamp();
-                return answer = AskAsync();
-            }
-        }
+        public Task<bool> IsOneUpAsync() => shutOut.GetAsync(AskAsync);
+
+        public Task<bool> ReadRecentAsync() => read.GetAsync(() => ReadAsync(CancellationToken.None));
 
         public async Task<bool> ReadAsync(CancellationToken cancellationToken) =>
             (await database.Requests.QueryAsync($"SELECT {isUp}", null, row => row.GetBoolean(0), cancellationToken))[0];

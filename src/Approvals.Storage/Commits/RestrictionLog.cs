@@ -18,12 +18,15 @@ internal sealed class RestrictionLog(ILogger log)
 
     /// <summary>True if <see cref="Write(JournalEntry)"/> may log something.</summary>
     public static bool Concerns(JournalEntry entry) =>
-        entry.Rows.Any(row => row.Type is "revoked" or "erased" or "vote-retracted" or "delegation-revoked")
+        entry.Start is not null
+        || entry.Rows.Any(row => row.Type is "revoked" or "erased" or "vote-retracted" or "delegation-revoked")
         || entry.Votes.Any(vote => vote.Verdict == VoteRowVerdict.Reject)
         || (!entry.IsCheck && entry.After is Approval.Decided { Decision.Outcome: not Outcome.Approved });
 
     public void Write(JournalEntry entry)
     {
+        if (entry.Start is { IsFirst: true })
+            WriteUse(entry.Id);
         foreach (var row in entry.Rows)
         {
             if (Describe(entry.Id, row) is not var (restriction, actor))

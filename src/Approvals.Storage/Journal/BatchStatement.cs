@@ -13,7 +13,9 @@ internal sealed class BatchStatement
     /// <param name="judges">Whether the statement returns the time of its check and which entries it accepted.</param>
     public BatchStatement(string name, Action<BatchStatement> define, bool judges = true)
     {
-        (Command, ReturnsVerdict) = (new NpgsqlBatchCommand(EmbeddedSql.Read($"Approvals.Storage.{name}.sql")), judges);
+        var sql = EmbeddedSql.Read($"Approvals.Storage.{name}.sql");
+        Command = new NpgsqlBatchCommand(sql.Replace("{RestoredAt}", RestoreSql.AfterApproval, StringComparison.Ordinal));
+        ReturnsVerdict = judges;
         define(this);
     }
 

@@ -1,5 +1,6 @@
 using System.Data;
 using Approvals.Application.Cluster;
+using Approvals.Domain.Starting;
 using Approvals.Domain.Voting;
 using static NpgsqlTypes.NpgsqlDbType;
 
@@ -18,6 +19,9 @@ internal sealed class PostgresBatchStatements
             .With("erased_title", Text, (pending, _) => pending.State!.Request is null ? null : pending.Entry.After.Request.Title)
             .With("erased_request", Text, (pending, _) => pending.State!.Request);
         statement.Rows("journal_", pending => pending.Entry.Rows).Journal();
+        statement.Rows<RunStart>("start_", pending => pending.Entry.Start is { } start ? [start] : [])
+            .With("run", Text, (_, start) => start.Run)
+            .With("at", TimestampTz, (_, start) => start.At.UtcDateTime);
         // All inbox rows of a decided approval change in the same way, so they are not listed one by one.
         statement.Rows<DateTimeOffset?>("closed_", pending => pending.Entry.Closes ? [pending.State!.DecidedAt] : []).With("at", TimestampTz, (_, at) => at?.UtcDateTime);
         statement.Rows("vote_", pending => pending.Votes).Vote();

@@ -18,7 +18,8 @@ internal sealed class SqlJournal(
         SELECT date_trunc('milliseconds', now.at), r.id, r.request, r.state, r.comments, r.remarks, {database.Dialect.HasStandby},
           {CollectedDecisions.TimeSql}, {RestoreSql.AfterApproval},
           {FreezeSql.Revision}, EXISTS (SELECT 1 FROM freezes f WHERE {FreezeSql.IsOpen}),
-          CASE WHEN r.status = 'pending' AND r.ready_at IS NOT NULL THEN {RestoreSql.WasReadyBefore("r.id")} ELSE false END
+          CASE WHEN r.status = 'pending' AND r.ready_at IS NOT NULL THEN {RestoreSql.WasReadyBefore("r.id")} ELSE false END,
+          {CollectedDecisions.RunSql}
         FROM (SELECT clock_timestamp() AS at) now LEFT JOIN approval_requests r ON r.id {database.Dialect.In(database.Dialect.Either("CAST((SELECT @ids) AS uuid[])", "@ids"))}
         """;
 
@@ -26,7 +27,7 @@ internal sealed class SqlJournal(
     private const string LoadSettledSql = """
         WITH settled AS MATERIALIZED (
           SELECT r.id, r.request, r.state, r.comments, r.remarks FROM approval_requests r WHERE r.id = ANY (@ids) FOR SHARE OF r)
-        SELECT date_trunc('milliseconds', now.at), settled.*, false, NULL, NULL, 0::bigint, false, false
+        SELECT date_trunc('milliseconds', now.at), settled.*, false, NULL, NULL, 0::bigint, false, false, NULL
         FROM (SELECT statement_timestamp() AS at) now LEFT JOIN settled ON true
         """;
 
@@ -67,8 +68,12 @@ internal sealed class SqlJournal(
     private async Task<AppendResult> CommitAndLogAsync(JournalEntry entry, CancellationToken cancellationToken)
     {
         var result = await CommitAsync(entry, cancellationToken);
-        if (result.Accepted)
-            database.Commits.Restrictions.Write(entry);
+        if (!result.Accepted)
+            return result;
+
+        database.Commits.Restrictions.Write(entry);
+        if (entry.Start is not null)
+            database.Commits.Known.Add(new CommitMark.Collection(entry.Id));
         return result;
     }
 
@@ -96,6 +101,8 @@ internal sealed class SqlJournal(
     private static Approval StateOf(DbDataReader row)
     {
         var state = StateRow.Restore(row.GetGuid(1), row.GetString(2), row.GetString(3), row.TextOrNull(4), row.TextOrNull(5));
+        if (state is Approval.Decided decided && row.TextOrNull(12) is { } run)
+            state = decided with { CollectedBy = run };
         return RestoreSql.WithRestore(CollectedDecisions.WithTime(state, row, 7), row, 8);
     }
 }

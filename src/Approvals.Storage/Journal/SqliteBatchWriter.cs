@@ -2,7 +2,9 @@ using System.Text.Json;
 using Approvals.Application.Cluster;
 using Approvals.Application.Journal;
 using Approvals.Domain.Audit;
+using Approvals.Domain.Starting;
 using Approvals.Domain.Voting;
+using Approvals.Storage.Keys;
 using Approvals.Storage.Sqlite;
 using static NpgsqlTypes.NpgsqlDbType;
 
@@ -101,6 +103,18 @@ internal sealed class SqliteBatchWriter(SqliteDatabase database, TimeProvider ti
     private static bool HaveFreezesChanged(SqliteSession session, JournalEntry entry) =>
         entry.FreezeChanges is { } expected && (long)session.Scalar($"SELECT {FreezeSql.Revision}")! != expected;
 
+    /// <summary>Claims the approval for a run, as <c>append.sql</c> does for PostgreSQL.</summary>
+    private static bool TryClaim(SqliteSession session, Guid id, RunStart start) => session.Execute(
+        $"""
+        INSERT INTO collected_decisions AS c (approval_id, collected_by, collected_at)
+        SELECT r.id, $2, $3 FROM approval_requests r WHERE r.id = $1 AND {RestoreSql.AfterApproval} IS NULL
+        ON CONFLICT (approval_id) DO UPDATE
+        SET collected_by = excluded.collected_by, collected_at = coalesce(c.collected_at, excluded.collected_at),
+          key = CASE WHEN c.collected_by IS NULL THEN c.key || $4 ELSE c.key END
+        WHERE c.collected_by IS NULL OR c.collected_by = excluded.collected_by
+        """,
+        id, start.Run, start.At, CollectedDecisions.KeySuffixOf(id)) == 1;
+
     /// <returns>Whether the entry was accepted; null if the request has to be judged again.</returns>
     private static bool? Take(SqliteSession session, PendingEntry pending, DateTimeOffset now)
     {
@@ -112,6 +126,8 @@ internal sealed class SqliteBatchWriter(SqliteDatabase database, TimeProvider ti
         if (entry.IsCreate && HasOtherAllowance(session, entry, now))
             return session.Scalar("SELECT 1 FROM approval_requests WHERE id = $1", id) is null ? null : false;
         if ((entry.IsCheck || !entry.IsCreate) && !HasExpectedVersion(session, entry))
+            return false;
+        if (entry.Start is { } start && !TryClaim(session, id, start))
             return false;
         if (state is null)
             return true;

@@ -23,6 +23,22 @@ judged AS MATERIALIZED (
   SELECT locked.n FROM locked CROSS JOIN clock
   WHERE (locked.not_before <= clock.at) IS NOT FALSE AND (clock.at < locked.not_after) IS NOT FALSE
 ),
+-- A start claims its approval for one run. Version 0.5.0 claims it in the same row without locking the approval, so this insert decides
+-- between the two. An incomplete restore after the approval prevents the claim.
+claimed AS (
+  INSERT INTO collected_decisions AS c (approval_id, collected_by, collected_at)
+  SELECT s.id, s.run, s.at FROM unnest(@start_n, @start_id, @start_run, @start_at) AS s (n, id, run, at)
+  WHERE s.n IN (SELECT n FROM judged)
+    AND (SELECT {RestoredAt} FROM approval_requests r WHERE r.id = s.id) IS NULL
+  ON CONFLICT (approval_id) DO UPDATE
+  SET collected_by = excluded.collected_by, collected_at = coalesce(c.collected_at, excluded.collected_at),
+    key = CASE WHEN c.collected_by IS NULL THEN c.key || ':' || replace(c.approval_id::text, '-', '') ELSE c.key END
+  WHERE c.collected_by IS NULL OR c.collected_by = excluded.collected_by
+  RETURNING c.approval_id
+),
+unclaimed AS MATERIALIZED (
+  SELECT s.n FROM unnest(@start_n, @start_id) AS s (n, id) WHERE s.id NOT IN (SELECT approval_id FROM claimed)
+),
 -- Linked entries share a group id and are rejected together. A policy change also rejects them.
 rejected_groups AS MATERIALIZED (
   SELECT g.group_id FROM unnest(@group_id, @policy_changes) WITH ORDINALITY AS g (group_id, policy_changes, n)
@@ -30,7 +46,8 @@ rejected_groups AS MATERIALIZED (
 ),
 verdict AS MATERIALIZED (
   SELECT ARRAY(
-    SELECT a.n IN (SELECT n FROM judged) AND (a.group_id IS NULL OR a.group_id NOT IN (SELECT group_id FROM rejected_groups))
+    SELECT a.n IN (SELECT n FROM judged) AND a.n NOT IN (SELECT n FROM unclaimed)
+      AND (a.group_id IS NULL OR a.group_id NOT IN (SELECT group_id FROM rejected_groups))
     FROM unnest(@group_id) WITH ORDINALITY AS a (group_id, n) ORDER BY a.n) AS accepted
 ),
 updated AS (

@@ -21,6 +21,24 @@ internal sealed class CollectedDecisions(SqlDatabase database) : ICollectedDecis
           WHERE c.approval_id = r.id AND c.collected_by <> '{ICollectedDecisions.Lapsed}') END
         """;
 
+    /// <summary>The run that has claimed the approval <c>r</c>, or null.</summary>
+    public const string RunSql = """
+        CASE WHEN r.status = 'approved' THEN (SELECT c.collected_by FROM collected_decisions c WHERE c.approval_id = r.id) END
+        """;
+
+    /// <summary>
+    /// Finds the started approval that last had the key of the request <c>@Id</c>. A start frees its key by appending
+    /// <see cref="KeySuffixOf"/>, so the keys of all predecessors form one range of the index.
+    /// </summary>
+    public const string PredecessorSql = """
+        SELECT used.approval_id FROM collected_decisions used
+        WHERE used.key > (SELECT key || ':' FROM collected_decisions WHERE approval_id = @Id)
+          AND used.key < (SELECT key || ';' FROM collected_decisions WHERE approval_id = @Id)
+        ORDER BY used.key DESC LIMIT 1
+        """;
+
+    public static string KeySuffixOf(Guid id) => $":{id:N}";
+
     /// <summary>Adds the result of <see cref="TimeSql"/> in a column to a state.</summary>
     public static Approval WithTime(Approval approval, DbDataReader row, int column) =>
         approval is Approval.Decided decided && !row.IsDBNull(column) ? decided with { CollectedAt = row.Time(column) } : approval;
@@ -35,43 +53,15 @@ internal sealed class CollectedDecisions(SqlDatabase database) : ICollectedDecis
 
     public async Task<bool> CollectAsync(Guid id, string collector, CancellationToken cancellationToken)
     {
-        var changed = await database.Requests.WriteAsync(
-            connection => InsertAsync(connection, id, collector, at: null, cancellationToken), cancellationToken);
-        return await CompleteAsync(id, collector, changed, cancellationToken);
-    }
-
-    public async Task<bool?> TryCollectAsync(
-        Guid id, string collector, long freezeChanges, DateTimeOffset? notAfter, CancellationToken cancellationToken)
-    {
-        var source = database.Dialect.Either("lock_freeze_revision() AS revision", $"(SELECT {FreezeSql.Revision} AS revision)");
-        var changed = await database.Requests.TransactionAsync<int?>(
-            async connection =>
-            {
-                var rows = await connection.QueryAsync(
-                    $"SELECT revision, date_trunc('milliseconds', clock_timestamp()) FROM {source}",
-                    null, row => (row.GetInt64(0), row.Time(1)), cancellationToken);
-                var (revision, now) = rows[0];
-                if (revision != freezeChanges || now >= notAfter)
-                    return null;
-                return await InsertAsync(connection, id, collector, now, cancellationToken);
-            },
-            cancellationToken);
-        return changed is { } count ? await CompleteAsync(id, collector, count, cancellationToken) : null;
-    }
-
-    private static Task<int> InsertAsync(DbConnection connection, Guid id, string collector, DateTimeOffset? at, CancellationToken token) =>
-        connection.ExecuteAsync(
+        var changed = await database.Requests.ExecuteAsync(
             """
             INSERT INTO collected_decisions (approval_id, collected_by, collected_at)
-            VALUES (@id, @collector, coalesce(@at, date_trunc('milliseconds', clock_timestamp())))
+            VALUES (@id, @collector, date_trunc('milliseconds', clock_timestamp()))
             ON CONFLICT (approval_id) DO UPDATE SET key = NULL, collected_by = excluded.collected_by,
               collected_at = coalesce(collected_decisions.collected_at, excluded.collected_at)
             WHERE collected_decisions.collected_by IS NULL OR collected_decisions.collected_by = excluded.collected_by
             """,
-            new { id, collector, at }, token);
-
-    private async Task<bool> CompleteAsync(Guid id, string collector, int changed, CancellationToken cancellationToken)
-    {
+            new { id, collector }, cancellationToken);
         if (changed != 1)
             return false;
         if (collector == ICollectedDecisions.Lapsed)
@@ -86,7 +76,7 @@ internal sealed class CollectedDecisions(SqlDatabase database) : ICollectedDecis
     /// Queues the same update as a successful result does, if a message can be updated. If the newest event is still in the outbox, its
     /// deliveries are sent later and show the collection anyway.
     /// </summary>
-    private Task<int> UpdateMessagesAsync(Guid id, CancellationToken cancellationToken) => database.Requests.ExecuteAsync(
+    public Task UpdateMessagesAsync(Guid id, CancellationToken cancellationToken) => database.Requests.ExecuteAsync(
         $"""
         INSERT INTO approval_intents (approval_id, created_at, version, shard, priority, event, channels, recipients)
         SELECT r.id, clock_timestamp(), r.version, n.shard, n.priority, '{EnumNames.Of(NotificationKind.ResultReported)}',

@@ -29,6 +29,14 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
         return [.. found.OfType<Approval>()];
     }
 
+    public async Task<Approval.Decided?> FindPredecessorAsync(Approval approval, CancellationToken cancellationToken) =>
+        await database.Lists.QuerySingleOrDefaultAsync(
+            $"""
+            SELECT r.id, r.request, r.state, r.remarks, {CollectedDecisions.TimeSql}
+            FROM approval_requests r WHERE r.id = ({CollectedDecisions.PredecessorSql})
+            """,
+            new { approval.Id }, Read, cancellationToken) as Approval.Decided;
+
     public async Task<bool> HasStarterLeftAsync(Approval approval, CancellationToken cancellationToken) =>
         approval.Request.StartedBy is { } starter && await database.Lists.QuerySingleOrDefaultAsync(
             $"SELECT left_at IS NOT NULL FROM people WHERE id = {PersonRows.HolderOf("@Text")}",

@@ -24,7 +24,6 @@ internal static class MyRequestsPages
         // Pending requests are read first, so that a request that is decided between the two reads is not missed.
         var pending = await reader.PendingAsync(caller, new PendingFilter { IsOwn = true, Sort = PendingSort.Deadline, Limit = MaxPending }, aborted);
         var decided = await reader.HistoryAsync(caller, new HistoryFilter { IsOwn = true, Limit = MaxDecided }, aborted);
-        decided = decided with { Items = [.. decided.Items.Select(item => item.Under(context.KnownFreezes()))] };
         var model = new MyRequestsModel(caller, pending with { Items = [.. pending.Items.ExceptBy(decided.Items.Select(item => item.Id), item => item.Id)] }, decided, time.GetUtcNow());
         var policies = context.RequestServices.GetRequiredService<NamedPolicyService>();
         model = model with

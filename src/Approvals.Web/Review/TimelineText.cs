@@ -102,6 +102,7 @@ public sealed record TimelineText
     private static bool IsStated(ApprovalEvent happened, Approval approval) => happened switch
     {
         ApprovalEvent.Decided or ApprovalEvent.ResultReported or ApprovalEvent.Revoked => true,
+        ApprovalEvent.Started => approval is Approval.Decided { Revocation: null },
         ApprovalEvent.VoteCast { Comment: null, Inputs: null, OnBehalfOf: null, ResetBy: null, Allowance: null } vote =>
             approval is Approval.Decided { Decision.Cause: Cause.Votes, Votes: [var only] } && only.By == vote.By
             && (only.Verdict, only.Reason) == (vote.Verdict, vote.Reason) && !IsInvitedByStarter(vote, approval.Request),
@@ -147,6 +148,7 @@ public sealed record TimelineText
             ApprovalEvent.HoldChanged changed => ("lock", "warn", Sentence.Of($"Still on hold {Until(changed.Hold)}"), changed.Hold.Reason),
             ApprovalEvent.Reopened => ("undo", "plain", Sentence.Plain("Returned to the approvers"), null),
             ApprovalEvent.Exempted exempted => ("up", "warn", Sentence.Plain("exempted the request from a freeze"), exempted.Reason),
+            ApprovalEvent.Started => ("stage", "plain", Sentence.Plain("started the action"), null),
             ApprovalEvent.Redeemed redeemed =>
                 ("lock", "plain", Sentence.Of($"redeemed this approval for {redeemed.Redemption.Audience}"), null),
             ApprovalEvent.Revoked revoked => ("undo", "bad", Sentence.Plain("revoked this approval"), revoked.Reason),

@@ -72,6 +72,7 @@ public sealed class SerializerTests : IAsyncLifetime
         ["cancel.1"] = Execute(new ApprovalCommand.Cancel(Ann, null)),
         ["override.1"] = Execute(new ApprovalCommand.Override(Ann, Outcome.Rejected, "Emergency")),
         ["supersede.1"] = Execute(new ApprovalCommand.Supersede(CommandId)),
+        ["start.1"] = Execute(new ApprovalCommand.Start(Ann, "run") { ReportsResult = true }),
         ["redeem.1"] = Execute(new ApprovalCommand.Redeem(Ann, "vault") { ContextHash = "sha256:1", IsAudienceAllowed = true, TokenId = CommandId, KeyId = "key-1", LifetimeMs = 300_000 }),
         ["use-allowance.1"] = Execute(new ApprovalCommand.UseAllowance(Ann, CommandId, "digest") { Starters = [new(Principal.User("rita"))], WithoutSay = [Principal.User("bob")] }),
         ["use-allowance.1-person"] = Execute(new ApprovalCommand.UseAllowance(Ann, CommandId, "digest")

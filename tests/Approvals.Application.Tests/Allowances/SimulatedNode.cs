@@ -3,11 +3,13 @@ using Approvals.Application.Cluster;
 using Approvals.Application.Commands;
 using Approvals.Application.Creation;
 using Approvals.Application.Gateway;
+using Approvals.Application.Holds;
 using Approvals.Application.Idempotency;
 using Approvals.Application.Journal;
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.People;
 using Approvals.Application.Reading;
+using Approvals.Application.Starting;
 using Approvals.Application.Statistics;
 using Approvals.Application.Timers;
 using Approvals.Domain;
@@ -59,7 +61,8 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
         Previews = new CreatePreviewService(this, admissions, allowances, minimum, TimeProvider.System);
         creates = new CreateApprovalHandler(
             this, this, admissions, limit!, new InFlightRequests(),
-            new AgentGuard(null!, null!, allowances, this, TimeProvider.System), allowances, new IdempotentRetries(this, this, collected!, clock), minimum);
+            new AgentGuard(null!, null!, allowances, this, TimeProvider.System), allowances,
+            new IdempotentRetries(this, this, collected!, new StartCheck(clock, new FreezeCache(store: null!))), minimum);
     }
 
     public CreatePreviewService Previews { get; }

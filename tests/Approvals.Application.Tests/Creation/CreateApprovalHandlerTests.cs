@@ -110,9 +110,7 @@ public sealed class CreateApprovalHandlerTests : IRecentCreates, ICollectedDecis
 
     Task<bool> ICollectedDecisions.CollectAsync(Guid id, string collector, CancellationToken cancellationToken) => throw new NotSupportedException();
 
-    Task<bool?> ICollectedDecisions.TryCollectAsync(
-        Guid id, string collector, long freezeChanges, DateTimeOffset? notAfter, CancellationToken cancellationToken) =>
-        throw new NotSupportedException();
+    Task ICollectedDecisions.UpdateMessagesAsync(Guid id, CancellationToken cancellationToken) => throw new NotSupportedException();
 
     private Guid Mint()
     {

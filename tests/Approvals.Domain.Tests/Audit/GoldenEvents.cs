@@ -81,6 +81,7 @@ internal static class GoldenEvents
         ("stage-opened", WithoutActor(new ApprovalEvent.StageOpened(1))),
         ("escalated", WithoutActor(new ApprovalEvent.Escalated(1, [Carl.Self], EscalationTrigger.Unreachable, Start.AddHours(1)))),
         ("decided", WithoutActor(new ApprovalEvent.Decided(Outcome.Rejected, Cause.Timeout, [Ann.Self]) { Reason = "Too risky", Inputs = new RawJson("{}") })),
+        ("started", By(Rita, new ApprovalEvent.Started(ReportsResult: true))),
         ("redeemed", By(Rita, new ApprovalEvent.Redeemed(new Redemption("vault", Id, "key-1", Start, Start.AddMinutes(5))))),
         ("revoked", By(Ann, new ApprovalEvent.Revoked(Ann.Self, "Wrong build"))),
         ("result-reported", By(Rita, new ApprovalEvent.ResultReported(ResultOutcome.Failed, 3, "Disk full", "https://ci.example.com/1"))),

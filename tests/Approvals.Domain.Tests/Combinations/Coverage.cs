@@ -64,6 +64,9 @@ internal sealed class Coverage(bool hasHolds)
         new("returned to its approvers", Kind.Unpaired, request => request.Ledger.Has<ApprovalEvent.Reopened>()),
         new("timeout after a hold", Kind.Unpaired, request => WasHeld(request) && !request.IsApproved && EndedBy(request, Cause.Timeout)),
         new("frozen approval", Kind.Unpaired, (request, world) => request.IsApproved && world.IsFrozen(request)),
+        new("repeated start", Kind.Unpaired, request => request.Starts.Count > 1),
+        new("frozen after its start", Kind.Unpaired, (request, world) => request.IsCollected && world.IsFrozen(request)),
+        new("revoked after its start", Kind.Unpaired, request => request.IsCollected && request.Ledger.Has<ApprovalEvent.Revoked>()),
         new("collected after a release", Kind.Unpaired, request => WasReleased(request) && request.IsCollected),
     ];
 

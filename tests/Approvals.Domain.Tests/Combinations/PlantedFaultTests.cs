@@ -2,14 +2,16 @@ using Approvals.Domain.Tests.Combinations.Simulation;
 
 namespace Approvals.Domain.Tests.Combinations;
 
-/// <summary>Shows that the generated histories and the invariants can find bugs in holds.</summary>
+/// <summary>Shows that the generated histories and the invariants can find bugs in holds and starts.</summary>
 [Trait("Tier", "Exhaustive")]
 public sealed class PlantedFaultTests
 {
     [Theory]
     [InlineData(PlantedFault.DecisionIgnoresFreezes, "approved during a freeze")]
-    [InlineData(PlantedFault.DecisionIgnoresFreezes, "first redeemed during a freeze")]
-    [InlineData(PlantedFault.CollectionIgnoresFreezes, "first collected during a freeze")]
+    [InlineData(PlantedFault.DecisionIgnoresFreezes, "redeemed during a freeze")]
+    [InlineData(PlantedFault.StartIgnoresFreezes, "started during a freeze")]
+    [InlineData(PlantedFault.StartIgnoresRevocation, "started without a valid approval")]
+    [InlineData(PlantedFault.StartIgnoresOtherRuns, "Several runs started")]
     [InlineData(PlantedFault.StartTimeIsDropped, "approved before its start time")]
     [InlineData(PlantedFault.ExemptionReachesEveryRequest, "approved during a freeze")]
     [InlineData(PlantedFault.LiftWakesNothing, "was not released")]

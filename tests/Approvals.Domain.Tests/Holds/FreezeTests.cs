@@ -87,15 +87,18 @@ public sealed class FreezeTests
     }
 
     [Fact]
-    public void Started_action_is_not_stopped()
+    public void Earlier_use_does_not_affect_a_freeze()
     {
-        ApprovalCommand[] uses = [Redeem, new ApprovalCommand.ReportResult(Rita, ResultOutcome.Failed)];
+        var start = new ApprovalCommand.Start(Rita, "run");
+        ApprovalCommand[] uses = [start, Redeem, new ApprovalCommand.ReportResult(Rita, ResultOutcome.Failed)];
         foreach (var use in uses)
-            Given(Requested(Deploy), Approved(Ann), Done(use), During(Incident)).CurrentView().Hold.ShouldBeNull();
+        {
+            var used = Given(Requested(Deploy), Approved(Ann), Done(use), During(Incident));
 
-        var earlier = Given(Requested(Deploy), Approved(Ann), During(Incident));
-        earlier.Freezes.HoldOf(earlier.Decision() with { CollectedAt = Start }, Start).ShouldBeNull();
-        earlier.When(Redeem with { IsCollected = true }).Decision().Redemptions.ShouldHaveSingleItem();
+            used.When(start).ThenRefused(RefusalCode.Frozen).When(Redeem).ThenRefused(RefusalCode.Frozen);
+            used.CurrentView().Hold.ShouldNotBeNull().Reason.ShouldBe("Incident");
+            ApprovalView.Of(used.Decision().Under(used.Freezes), Start).EffectiveStatus.ShouldBe(EffectiveStatus.Approved);
+        }
     }
 
     [Fact]
@@ -103,7 +106,7 @@ public sealed class FreezeTests
     {
         var used = Given(Requested(Deploy), Approved(Ann), Done(Redeem), During(Incident));
 
-        used.CurrentView().EffectiveStatus.ShouldBe(EffectiveStatus.Approved);
+        used.CurrentView().EffectiveStatus.ShouldBe(EffectiveStatus.Pending);
         used.CurrentView().StartHold.ShouldNotBeNull().Reason.ShouldBe("Incident");
         used.Freezes.ReleasesOnLift(Incident.Id, used.Decision(), Start).ShouldBeTrue();
         used.Freezes.ReleasesOnLift(Holiday.Id, used.Decision(), Start).ShouldBeFalse();

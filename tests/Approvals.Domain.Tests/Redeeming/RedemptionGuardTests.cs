@@ -1,3 +1,4 @@
+using Approvals.Domain.Holds;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 
@@ -29,7 +30,7 @@ public sealed class RedemptionGuardTests
     {
         var restored = Given(Requested(Deploy), Approved(Ann)).Decision() with { RestoredAt = Start.AddMinutes(minutes) };
 
-        Decider.Decide(Id, restored, Redeem, Start).Refusal!.Code.ShouldBe(RefusalCode.Expired);
+        Decider.Decide(Id, restored, Redeem, Start, freezes: FreezeSet.None).Refusal!.Code.ShouldBe(RefusalCode.Expired);
         restored.IsExpiredByRestore.ShouldBe(isCause);
     }
 }

@@ -6,6 +6,8 @@ public sealed record Reply(int Status, string Text, TimeSpan? RetryAfter = null)
 {
     public string? ETag { get; init; }
 
+    public string? ApprovalStatus { get; init; }
+
     public JsonElement Json => JsonElement.Parse(Text);
 
     public string String(string member) => Json.GetProperty(member).GetString()!;

@@ -86,7 +86,11 @@ public sealed class Service : IAsyncDisposable
         if (body is not null)
             request.Content = JsonContent.Create(body);
         using var response = await Client.SendAsync(request);
-        return new Reply((int)response.StatusCode, await response.Content.ReadAsStringAsync(), response.Headers.RetryAfter?.Delta) { ETag = response.Headers.ETag?.Tag };
+        return new Reply((int)response.StatusCode, await response.Content.ReadAsStringAsync(), response.Headers.RetryAfter?.Delta)
+        {
+            ETag = response.Headers.ETag?.Tag,
+            ApprovalStatus = response.Headers.TryGetValues("Approval-Status", out var status) ? status.Single() : null,
+        };
     }
 
     public Task<Reply> GetAsync(User user, string path) => SendAsync(user, HttpMethod.Get, path);

@@ -97,14 +97,14 @@ public sealed class FreezeApiTests(RedeemTests.Nodes nodes) : IClassFixture<Rede
     }
 
     [Fact]
-    public async Task Action_that_has_started_is_not_stopped()
+    public async Task Nothing_starts_again_under_a_used_approval()
     {
         var approval = await ApprovedAsync();
         (await approval.Post(Ci, "/collect")).Expect(200);
         await FreezeAsync();
 
-        (await approval.Get(Ci, "/gate")).Expect(200);
-        (await approval.Post(Ci, "/redeem", Vault)).Expect(200);
+        (await approval.Get(Ci, "/gate")).ExpectProblem(409, "frozen");
+        (await approval.Post(Ci, "/redeem", Vault)).ExpectProblem(409, "frozen");
     }
 
     [Fact]
@@ -135,7 +135,7 @@ public sealed class FreezeApiTests(RedeemTests.Nodes nodes) : IClassFixture<Rede
         (await unused.Get(Ci, "/decision?wait=30")).ExpectProblem(410, "expired");
         (await unused.Get(Ci)).Json.GetProperty("revoked").GetProperty("reason").GetString().ShouldEndWith(newer.Id);
         (await unknown.Get(Ci)).String("effectiveStatus").ShouldBe("pending");
-        (await running.Get(Ci)).String("effectiveStatus").ShouldBe("approved");
+        (await running.Get(Ci)).Json.TryGetProperty("revoked", out _).ShouldBeFalse();
 
         async Task<Approval> ApproveAsync(string key, string query)
         {

@@ -7,6 +7,7 @@ using Approvals.Application.Reading;
 using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Holds;
+using Approvals.Domain.Starting;
 using Approvals.Storage.Maintenance;
 using Approvals.Storage.Restores;
 using Approvals.Testing;
@@ -128,20 +129,67 @@ public abstract class FreezeContract : JournalContract
     }
 
     [Fact]
-    public async Task Earlier_approval_reads_as_pending_and_is_not_collected_with_stale_freezes()
+    public async Task Earlier_approval_reads_as_frozen_and_does_not_start_with_stale_freezes()
     {
         var id = await VotedAsync();
+        var stale = await DecideAsync(id, StartOf("first"));
         var freeze = await Store.FreezeAllAsync();
         var read = await Services.GetRequiredService<IApprovalReader>().FindAsync(id, default);
-        read!.EffectiveStatusAt(await NowAsync()).ShouldBe(EffectiveStatus.Pending);
-        (await Collected.TryCollectAsync(id, "first", FreezeSet.None.Changes, null, default)).ShouldBeNull();
+        StartRules.Judge(read!, read!.Freezes!, await NowAsync()).ShouldBeOfType<StartVerdict.Wait>();
+        (await AppendAsync(stale)).ShouldBeFalse();
 
         await Store.LiftAsync(freeze);
-        var changes = (await Store.LoadAsync(default)).Changes;
-        (await Collected.TryCollectAsync(id, "first", changes, await NowAsync(), default)).ShouldBeNull();
-        (await Collected.TryCollectAsync(id, "second", changes, null, default)).ShouldBe(true);
-        (await Collected.TryCollectAsync(id, "first", changes, null, default)).ShouldBe(false);
+        (await AppendAsync(await DecideAsync(id, StartOf("first")) with { NotAfter = await NowAsync() })).ShouldBeFalse();
+        await RunAsync(id, StartOf("second"));
+        (await Collected.CollectAsync(id, "first", default)).ShouldBeFalse();
         (await Collected.CollectAsync(id, "second", default)).ShouldBeTrue();
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Start_loses_to_a_collection_that_it_has_not_seen(bool isBesideOlderNode)
+    {
+        var (id, other) = (await VotedAsync(), await VotedAsync());
+        var late = await DecideAsync(id, StartOf("late") with { IsBesideOlderNode = isBesideOlderNode });
+        var unaffected = await DecideAsync(other, StartOf("late") with { IsBesideOlderNode = isBesideOlderNode });
+        // Version 0.5.0 collects with the same statement.
+        (await Collected.CollectAsync(id, "early", default)).ShouldBeTrue();
+
+        (await Task.WhenAll(AppendAsync(late), AppendAsync(unaffected))).ShouldBe([false, true]);
+
+        var stored = (await LoadAsync(id)).ShouldBeOfType<Approval.Decided>();
+        (stored.CollectedBy, stored.Version).ShouldBe(("early", late.ExpectedVersion));
+        var started = (await LoadAsync(other)).ShouldBeOfType<Approval.Decided>();
+        (started.CollectedBy, started.CollectedAt, started.Version).ShouldBe(("late", unaffected.Start!.At, unaffected.After.Version));
+    }
+
+    [Fact]
+    public async Task Start_and_its_repeat_lose_to_a_restore_that_they_have_not_seen()
+    {
+        var (unused, running) = (await VotedAsync(), await VotedAsync());
+        await RunAsync(running, StartOf("run"));
+        JournalEntry[] starts = [await DecideAsync(unused, StartOf("run")), await DecideAsync(running, StartOf("run"))];
+        var database = Services.GetRequiredService<SqlDatabase>();
+        await database.Requests.TransactionAsync(session => new RestoreRows(database.Dialect).StartAsync(session, default), default);
+
+        (await Task.WhenAll(starts.Select(AppendAsync))).ShouldBe([false, false]);
+    }
+
+    [Fact]
+    public async Task Start_frees_its_key_and_is_the_predecessor_of_the_next_request()
+    {
+        var related = Services.GetRequiredService<IRelatedRequests>();
+        Guid? previous = null;
+        for (var round = 0; round < 3; round++)
+        {
+            var id = await VotedAsync();
+            (await Collected.FindOpenAsync("key", id, default)).ShouldBe(id);
+            ((await related.FindPredecessorAsync((await LoadAsync(id))!, default))?.Id).ShouldBe(previous);
+            await RunAsync(id, StartOf("run"));
+            await RunAsync(id, StartOf("run"));
+            previous = id;
+        }
     }
 
     [Fact]
@@ -176,6 +224,8 @@ public abstract class FreezeContract : JournalContract
         tables.ShouldBe(["ready_requests"]);
         (await ReleasableAsync()).ShouldBe([id]);
     }
+
+    protected static ApprovalCommand.Start StartOf(string run) => new(Some.Requester, run);
 
     protected async Task<Guid> AskAsync() => (await RunAsync(Guid.CreateVersion7(), Some.Create(Some.Request(min: 1)))).Id;
 

@@ -9,12 +9,12 @@ public sealed class PostgresFreezeTests : FreezeContract
     [Theory]
     [InlineData("vote")]
     [InlineData("create")]
-    [InlineData("collect")]
+    [InlineData("start")]
     public async Task Write_that_began_before_a_freeze_was_committed_waits_for_it_and_is_rejected(string kind)
     {
         var vote = await DecideAsync(await AskAsync(), Some.Approve(Some.Ann));
         var create = await DecideAsync(Guid.CreateVersion7(), Some.Create()) with { FreezeChanges = 0 };
-        var approved = await VotedAsync();
+        var start = await DecideAsync(await VotedAsync(), StartOf("job"));
         Task starting;
         Task<bool> writing;
         await using (await HoldAsync("SELECT pg_advisory_xact_lock('admin_log'::regclass::oid::bigint)"))
@@ -25,15 +25,13 @@ public sealed class PostgresFreezeTests : FreezeContract
             {
                 "vote" => AppendAsync(vote),
                 "create" => AppendAsync(create),
-                _ => CollectAsync(),
+                _ => AppendAsync(start),
             };
             await WaitForBlockedAsync(2);
         }
 
         await starting;
         (await writing).ShouldBeFalse();
-
-        async Task<bool> CollectAsync() => await Collected.TryCollectAsync(approved, "job", 0, null, default) is not null;
     }
 
     [Fact]

@@ -7,10 +7,14 @@ internal static class RollbackCheck
 {
     private const string Part = "rollback";
 
+    /// <summary>The functions of the previous release that cannot read the event "started".</summary>
+    private const string Limits = "For a request that this version started, it cannot issue a receipt, show the whole timeline, "
+        + "verify or export the audit log, rebuild, or export or erase a person";
+
     public static async Task<Finding> RunAsync(IServiceProvider storage, CancellationToken cancellationToken)
     {
         if (await RollbackPlan.ReadAsync(storage, RollbackPlan.PreviousSchema, cancellationToken) is not { } plan)
-            return Finding.Ok(Part, $"version {RollbackPlan.PreviousRelease} can start on this database") with { Code = Part };
+            return Finding.Ok(Part, $"version {RollbackPlan.PreviousRelease} can start on this database. {Limits}") with { Code = Part };
         var text = $"version {RollbackPlan.PreviousRelease} can no longer start on this database";
         return Finding.Warning(Part, text, plan.Instructions()) with { Code = Part };
     }

@@ -3,7 +3,7 @@ using Approvals.Domain.Tests.Combinations.Simulation;
 
 namespace Approvals.Domain.Tests.Combinations.Invariants;
 
-/// <summary>Nothing is approved or started during a hold. A ready request is released exactly once, when no hold remains.</summary>
+/// <summary>Nothing is approved or redeemed during a hold. A ready request is released exactly once, when no hold remains.</summary>
 internal static class HeldRequests
 {
     public static IEnumerable<string> Check(World world, TrackedRequest request) =>
@@ -11,8 +11,6 @@ internal static class HeldRequests
 
     private static IEnumerable<string> OfCommits(World world, TrackedRequest request)
     {
-        if (request.WasCollectedWhileFrozen)
-            yield return "The approval was first collected during a freeze.";
         foreach (var commit in world.Commits.Where(commit => commit.Request == request && commit.WasFrozen))
         {
             foreach (var happened in commit.Result.Events.Select(recorded => recorded.Event))
@@ -20,7 +18,7 @@ internal static class HeldRequests
                 if (happened is ApprovalEvent.Decided { Outcome: Outcome.Approved, Cause: not Cause.Override })
                     yield return "The request was approved during a freeze.";
                 if (happened is ApprovalEvent.Redeemed)
-                    yield return "The approval was first redeemed during a freeze.";
+                    yield return "The approval was redeemed during a freeze.";
             }
         }
     }

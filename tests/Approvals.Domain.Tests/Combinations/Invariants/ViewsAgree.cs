@@ -2,6 +2,7 @@ using System.Text.Json;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Receipts;
+using Approvals.Domain.Starting;
 using Approvals.Domain.Tests.Combinations.Simulation;
 
 namespace Approvals.Domain.Tests.Combinations.Invariants;
@@ -42,17 +43,26 @@ internal static class ViewsAgree
     private static (string View, bool Agrees)[] ConsequencesOf(World world, TrackedRequest request, EffectiveStatus status)
     {
         var read = world.Read(request);
-        var current = status is EffectiveStatus.Approved && world.IsFrozen(request) ? EffectiveStatus.Pending : status;
-        var isStartHeld = status is EffectiveStatus.Approved && world.IsCovered(request);
+        var current = StatusForPrograms(world, request, status);
+        var isStartHeld = status is EffectiveStatus.Approved && world.IsFrozen(request);
+        var verdict = StartRules.Judge(request.State, world.Snapshot, world.Now);
+        var requester = world.CallerOf(request.Submission.Requester);
+        var started = world.Try(request, new ApprovalCommand.Start(requester, request.Starts.FirstOrDefault()?.Run ?? "new"));
         var actions = AvailableActions.Of(read, Cast.Operator, world.Now);
         var voters = Cast.Names.Select(world.CallerOf);
-        var redeemed = world.Try(request, Redemptions.Of(world.CallerOf(request.Submission.Requester), "unused audience"));
+        var redeemed = world.Try(request, Redemptions.Of(requester, "unused audience"));
         var isRedeemable = !request.Submission.HasOwnRules && !request.Ledger.Has<ApprovalEvent.Erased>();
         var recorded = request.Ledger.Decision?.Outcome.ToString() ?? nameof(ApprovalStatus.Pending);
         return
         [
             ("status", ApprovalView.StatusOf(request.State) == Enum.Parse<ApprovalStatus>(recorded)),
-            ("a read by ID", ApprovalView.Of(read, world.Now).EffectiveStatus == current),
+            ("a read by ID", ApprovalView.ForProgram(request.State, world.Snapshot, world.Now).EffectiveStatus == current),
+            ("a page", ApprovalView.Of(read, world.Now).EffectiveStatus == status),
+            ("the verdict go", verdict is StartVerdict.Go == (current is EffectiveStatus.Approved)),
+            ("the verdict wait", verdict is StartVerdict.Wait == (current is EffectiveStatus.Pending)),
+            ("starting", started.Refusal is null == verdict is StartVerdict.Go),
+            // A requester whose name was erased is refused like a stranger.
+            ("the refusal of a start", started.Refusal == verdict.Refusal || request.Ledger.Has<ApprovalEvent.Erased>()),
             ("startHold", (ApprovalView.Of(read, world.Now).StartHold is not null) == isStartHeld),
             ("the Approve button", voters.All(by => IsAsked(AvailableActions.Of(read, by, world.Now)) == request.Inbox.Lists(by))),
             ("the Cancel button", actions.Cancel.IsOpen == (status is EffectiveStatus.Pending)),
@@ -62,6 +72,13 @@ internal static class ViewsAgree
         ];
 
         bool IsAsked(AvailableActions offered) => request.IsReady ? offered.Approve.IsOpen : offered.CanVote;
+    }
+
+    private static EffectiveStatus StatusForPrograms(World world, TrackedRequest request, EffectiveStatus status)
+    {
+        if (request.IsApproved && request.Ledger.Has<ApprovalEvent.Erased>())
+            return EffectiveStatus.Revoked;
+        return status is EffectiveStatus.Approved && world.IsFrozen(request) ? EffectiveStatus.Pending : status;
     }
 
     private static EffectiveStatus StatusOf(Outcome? outcome, bool isRevoked = false, bool isExpired = false) => outcome switch

@@ -41,18 +41,6 @@ internal static class HoldServices
         return null;
     }
 
-    /// <summary>A collection has no event. The database records it beside the state.</summary>
-    public static string? Collect(this World world, TrackedRequest request)
-    {
-        var read = world.Fault == PlantedFault.CollectionIgnoresFreezes ? request.State : world.Read(request);
-        var status = read.EffectiveStatusAt(world.Now);
-        if (status != EffectiveStatus.Approved)
-            return $"The request is {status}.";
-        request.WasCollectedWhileFrozen |= world.IsFrozen(request);
-        request.CollectedAt ??= world.Now;
-        return null;
-    }
-
     public static void ReturnToApprovers(this World world, TrackedRequest granting)
     {
         foreach (var ready in world.Requests.Where(request => request.State.Ready?.Grounds.Allowance == granting.Id))

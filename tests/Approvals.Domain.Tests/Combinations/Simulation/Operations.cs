@@ -5,7 +5,7 @@ using Approvals.Domain.Reporting;
 namespace Approvals.Domain.Tests.Combinations.Simulation;
 
 /// <summary>Generates the steps of a history. To add an operation, add a method and give it a weight in one of the tables.</summary>
-/// <param name="hasHolds">True to add freezes, lifts, exemptions, start times and collections.</param>
+/// <param name="hasHolds">True to add freezes, lifts, exemptions, start times and starts.</param>
 internal sealed class Operations(Random random, World world, bool hasHolds = false)
 {
     private static readonly Operation[] General =
@@ -44,7 +44,7 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
         new(6, next => next.StartFreeze()),
         new(6, next => next.Lift()),
         new(2, next => next.Exempt()),
-        new(2, next => next.Collect()),
+        new(5, next => next.Start()),
         new(4, next => next.Submit()),
     ];
 
@@ -157,7 +157,15 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
         return On(request, $"{sender} exempts", (current, found) => current.Exempt(found, sender));
     }
 
-    private Step Collect() => On(Approved(), "the requester collects", (current, found) => current.Collect(found));
+    private Step Start()
+    {
+        var request = random.OneIn(5) ? random.Pick([.. world.Requests]) : Approved();
+        var sender = random.OneIn(6) ? random.Pick(Cast.Names) : request.Submission.Requester;
+        var run = random.OneIn(3) ? "b" : "a";
+        var isBesideOlderNode = random.OneIn(4);
+        var text = $"{sender} starts run {run}{(isBesideOlderNode ? " beside an older node" : "")}";
+        return On(request, text, (current, found) => current.Start(found, sender, run, isBesideOlderNode));
+    }
 
     private Step ChangePolicy()
     {

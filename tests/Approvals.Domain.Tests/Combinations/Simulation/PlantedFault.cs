@@ -5,7 +5,9 @@ public enum PlantedFault
 {
     None,
     DecisionIgnoresFreezes,
-    CollectionIgnoresFreezes,
+    StartIgnoresFreezes,
+    StartIgnoresRevocation,
+    StartIgnoresOtherRuns,
     StartTimeIsDropped,
     ExemptionReachesEveryRequest,
     LiftWakesNothing,

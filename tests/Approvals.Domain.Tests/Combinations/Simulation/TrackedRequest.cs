@@ -41,13 +41,10 @@ internal sealed class TrackedRequest(Guid id, Submission submission, NamedPolicy
     /// <summary>The numbers of the freezes that were in force when an operator exempted the request.</summary>
     public HashSet<int> ExemptFrom { get; } = [];
 
-    public DateTimeOffset? CollectedAt { get; set; }
+    /// <summary>Every start that the service has allowed, including repeats.</summary>
+    public List<AllowedStart> Starts { get; } = [];
 
-    public bool WasCollectedWhileFrozen { get; set; }
-
-    public bool IsCollected => CollectedAt is not null;
-
-    public bool HasStarted => IsCollected || Ledger.Has<ApprovalEvent.Redeemed>() || Ledger.Has<ApprovalEvent.ResultReported>();
+    public bool IsCollected => Starts.Count > 0;
 
     public bool IsReady => IsPending && Ledger.ReadyCause is not null;
 

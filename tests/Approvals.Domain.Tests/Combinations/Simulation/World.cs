@@ -34,17 +34,11 @@ internal sealed class World(int seed, PolicyDocument policy)
 
     public PlantedFault Fault { get; init; }
 
-    public bool IsFrozen(TrackedRequest request) => IsCovered(request) && !request.HasStarted;
-
-    public bool IsCovered(TrackedRequest request) =>
+    public bool IsFrozen(TrackedRequest request) =>
         Freezes.Exists(freeze => freeze.Covers(request, Now)) && request.Ledger.Decision?.Cause != Cause.Override;
 
     /// <summary>The state that a read by ID returns.</summary>
-    public Approval Read(TrackedRequest request)
-    {
-        var state = request.State is Approval.Decided decided ? decided with { CollectedAt = request.CollectedAt } : request.State;
-        return state.Under(Snapshot);
-    }
+    public Approval Read(TrackedRequest request) => request.State.Under(Snapshot);
 
     public Caller CallerOf(Principal name) => callers[name];
 
@@ -81,8 +75,6 @@ internal sealed class World(int seed, PolicyDocument policy)
     /// <summary>Decides a command without committing the result.</summary>
     public DecisionResult Try(TrackedRequest request, ApprovalCommand command)
     {
-        if (command is ApprovalCommand.Redeem redeem)
-            command = redeem with { IsCollected = request.IsCollected };
         var evidence = SilenceRule.IsDue(request.State, Now) ? Evidence() : null;
         var freezes = Fault == PlantedFault.DecisionIgnoresFreezes ? FreezeSet.None : Snapshot;
         return Decider.Decide(request.Id, request.State, command, Now, evidence: evidence, freezes: freezes);
@@ -99,7 +91,7 @@ internal sealed class World(int seed, PolicyDocument policy)
 
     public void Save(TrackedRequest request, DecisionResult result)
     {
-        if (result.Events.Count == 0)
+        if (result.Events.Count == 0 && result.Start is null)
             return;
         Commits.Add(new Commit(request, request.State, result) { WasFrozen = IsFrozen(request) });
         request.Inbox.Write(request.State, result);

@@ -47,6 +47,7 @@ public sealed class ApiHost : IDisposable
     internal ApiHost(MinimumPolicy minimum, RequestDefaults defaults)
     {
         Reader = new FakeReader(World);
+        World.Collected = Deliveries;
         var access = new MemoryAccess(Time);
         var builder = WebApplication.CreateSlimBuilder();
         builder.WebHost.UseTestServer();

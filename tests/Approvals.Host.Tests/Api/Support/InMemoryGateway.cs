@@ -1,7 +1,9 @@
 using Approvals.Application.Changes;
 using Approvals.Application.Gateway;
+using Approvals.Application.Idempotency;
 using Approvals.Application.Journal;
 using Approvals.Domain;
+using Approvals.Domain.Holds;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Api.Support;
@@ -25,6 +27,9 @@ internal sealed class InMemoryGateway : IApprovalGateway, IJournal
     /// <summary>Runs before a command is decided.</summary>
     public Func<Task> Before { get; set; } = () => Task.CompletedTask;
 
+    /// <summary>Receives the claims of starts, which a database stores in the same table.</summary>
+    public ICollectedDecisions? Collected { get; set; }
+
     public int Version(Guid id) => Store.Find(id)!.Version;
 
     public Func<Guid> MakeId { get; set; } = Guid.CreateVersion7;
@@ -39,6 +44,8 @@ internal sealed class InMemoryGateway : IApprovalGateway, IJournal
         CommandResult result;
         lock (sync)
             result = Store.AnswerFromHolder(id, command) ?? Decide(id, command);
+        if (command is ApprovalCommand.Start start && result.Refusal is null)
+            await Collected!.CollectAsync(id, start.Run, cancellationToken);
         if (result.Approval is { } approval)
             Feed.Publish(new Change(approval.Id, approval.Version, approval as Approval.Decided));
         return result;
@@ -57,7 +64,7 @@ internal sealed class InMemoryGateway : IApprovalGateway, IJournal
     private CommandResult Decide(Guid id, ApprovalCommand command)
     {
         var before = Store.Find(id);
-        var result = Decider.Decide(id, before, command, Now);
+        var result = Decider.Decide(id, before, command, Now, freezes: FreezeSet.None);
         if (result.Events.Count > 0)
             Store.Append(CommandSteps.WithFixedSalt(id, before, result, (command as ApprovalCommand.Create)?.Key)).Rejection.ShouldBeNull();
         return new CommandResult(Store.Find(id), result.Refusal, result.Refusal is null && result.Changed);

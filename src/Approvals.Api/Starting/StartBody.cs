@@ -1,0 +1,13 @@
+using Approvals.Domain.Requests;
+using Approvals.Http.Binding;
+
+namespace Approvals.Api.Starting;
+
+/// <param name="ReportsResult">True if the caller will report a result. The audit log records it.</param>
+public sealed record StartBody(bool? ReportsResult) : IRequestBody, IOptionalBody
+{
+    public void Check(ValidationErrors errors)
+    {
+        // Every value is valid.
+    }
+}

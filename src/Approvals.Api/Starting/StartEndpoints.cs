@@ -1,0 +1,44 @@
+using Approvals.Api.Commands;
+using Approvals.Api.Decisions;
+using Approvals.Application.Starting;
+using Approvals.Http.Binding;
+using Approvals.Http.Errors;
+using Approvals.Http.OpenApi;
+using Microsoft.AspNetCore.Http.HttpResults;
+
+namespace Approvals.Api.Starting;
+
+/// <summary>Endpoints with which the requester uses an approval.</summary>
+internal static class StartEndpoints
+{
+    public static void MapStarts(this RouteGroupBuilder approvals)
+    {
+        approvals.MapPost("/{id}/start", Start).WithName("Start")
+            .WithSummary("Waits for approval and records the start of the action. Succeeds only if the action may start now.")
+            .WithQuery("wait", "How long to wait, in seconds, from 0 to 60. Defaults to 0.")
+            .WithResponseHeader("200", DecisionEndpoints.StatusHeader, "The value is approved.")
+            .WithResponseHeader("408", "Retry-After", "In seconds.")
+            .ProducesProblem(ErrorKind.Forbidden, ErrorKind.StartAwaitsDecision, ErrorKind.StartAwaitsLift)
+            .ProducesProblem(ErrorKind.NotApproved, ErrorKind.AlreadyCollected)
+            .ProducesProblem(ErrorKind.Expired, ErrorKind.StartRevoked, ErrorKind.Erased);
+        approvals.MapPost("/{id}/collect", Collect).WithName("Collect")
+            .WithSummary("Collects any decision, including a rejection, for a single run of the requester. To guard an action, use start.")
+            .ProducesProblem(ErrorKind.Forbidden, ErrorKind.NotDecided, ErrorKind.AlreadyCollected, ErrorKind.Frozen)
+            .ProducesProblem(ErrorKind.Expired, ErrorKind.Erased);
+    }
+
+    private static async Task<Results<ApprovalAnswer, Problem>> Start(StartRequest request, StartWait waiting)
+    {
+        var result = await waiting.StartAsync(request);
+        if (result.Refusal is { } refusal)
+            return Problems.OfStart(refusal, result.Approval);
+        request.Context.Response.Headers[DecisionEndpoints.StatusHeader] = "approved";
+        return new ApprovalAnswer(result.Approval!);
+    }
+
+    private static async Task<Results<ApprovalAnswer, Problem>> Collect(ChangeRequest request, ActionStarter starter)
+    {
+        var result = await starter.CollectAsync(request.Id, StartRequest.CommandOf(request.Context), request.Context.RequestAborted);
+        return result.Refusal is { } refusal ? Problems.Of(refusal, result.Approval) : new ApprovalAnswer(result.Approval!);
+    }
+}

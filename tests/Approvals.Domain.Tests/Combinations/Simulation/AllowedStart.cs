@@ -1,0 +1,12 @@
+using Approvals.Domain.Principals;
+
+namespace Approvals.Domain.Tests.Combinations.Simulation;
+
+/// <summary>A start that the service allowed, with what the model knew at that moment.</summary>
+internal sealed record AllowedStart(Principal By, string Run, bool IsBesideOlderNode)
+{
+    public bool WasFrozen { get; init; }
+
+    /// <summary>True if the request was approved, and was not revoked, erased or expired.</summary>
+    public bool WasValid { get; init; }
+}
