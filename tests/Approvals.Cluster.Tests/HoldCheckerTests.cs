@@ -4,7 +4,7 @@ using static Approvals.Cluster.Tests.Support.RecordedExample;
 
 namespace Approvals.Cluster.Tests;
 
-/// <summary>Like <see cref="CheckerTests"/>, for freezes, lifts, exemptions and start times.</summary>
+/// <summary>Like <see cref="CheckerTests"/>, for freezes, lifts, exemptions, start times and starts.</summary>
 [Trait("Gate", "CI")]
 public sealed class HoldCheckerTests
 {
@@ -20,9 +20,17 @@ public sealed class HoldCheckerTests
         ["a lift releases despite another freeze"] = (() => Ready().Freezes("second").Lifts().Released(), DuringFreeze),
         ["an exemption applies to a later freeze"] = (() => Approved(Asked().Freezes().Exempts().Freezes("second")), DuringFreeze),
         ["an exemption replaces the votes"] = (() => Asked().Freezes().Exempts().Released(), "the votes do not say so"),
-        ["an earlier approval is collected"] = (() => Approved(Asked()).Freezes().Collects(), "first used the approval"),
-        ["an earlier approval is redeemed"] = (() => Approved(Asked()).Freezes().Redeems("vault"), "first used the approval"),
+        ["an earlier approval is collected"] = (() => Approved(Asked()).Freezes().Collects(), "used the approval"),
+        ["an earlier approval is redeemed"] = (() => Approved(Asked()).Freezes().Redeems("vault"), "used the approval"),
         ["a retry starts during a freeze"] = (() => Approved(Asked()).Collects().Freezes().IsAllowedToStart(), "allowed a start"),
+        ["a used approval is redeemed"] = (() => Approved(Asked()).Collects().Freezes().Redeems("vault"), "used the approval"),
+        ["a run repeats its start during a freeze"] = (() => Approved(Asked()).Collects().Freezes().Starts(), "used the approval"),
+        ["a second run starts"] = (() => Approved(Asked()).Collects().Starts("other"), "2 runs were allowed"),
+        ["a start has no event"] = (() => Approved(Asked()).Starts(), "the journal has no start"),
+        ["a repeated start has an event"] = (() => Approved(Asked()).Collects().Collects(), "started 2 times"),
+        ["nobody asked for a start"] = (() => Approved(Asked()).RecordsStart(), "never asked for the start"),
+        ["a revoked approval starts"] = (() => Revoked(Approved(Asked())).Collects(), "after its revocation"),
+        ["a run repeats its start after a revocation"] = (() => Revoked(Approved(Asked()).Collects()).Starts(), "after a revocation"),
         ["a collection is refused without a freeze"] = (() => Approved(Asked()).IsRefusedAsFrozen(), "which was never so"),
         ["a lift releases nothing"] = (() => Ready().Lifts(), "still not released"),
         ["a lift releases late"] = (() => Ready().Lifts().Released(Later), "still not released"),
@@ -43,7 +51,7 @@ public sealed class HoldCheckerTests
         ["an exemption releases"] = () => Ready().Exempts().Released().Collects(),
         ["a start time releases"] = () => Scheduled().Released(Later),
         ["an earlier approval is exempted"] = () => Approved(Asked()).Freezes().IsRefusedAsFrozen().Exempts().Collects(),
-        ["a started action continues"] = () => Approved(Asked()).Collects().Freezes().Redeems("vault"),
+        ["a run repeats its start"] = () => Approved(Asked()).Collects().Starts().Freezes().Lifts().Starts(),
         ["a retry starts after a lift"] = () => Approved(Asked()).Collects().Freezes().Lifts().IsAllowedToStart(),
         ["another policy is frozen"] = () => Approved(Asked().Freezes(policy: "another")).Collects(),
     };
@@ -67,6 +75,9 @@ public sealed class HoldCheckerTests
     private static RecordedExample Asked() => new RecordedExample { PolicyVersion = 1 }.PutsPolicy(1).Created();
 
     private static RecordedExample Approved(RecordedExample run) => run.Approves(Ann).Approves(Bob).Decided("approved", "votes");
+
+    private static RecordedExample Revoked(RecordedExample run) =>
+        run.AddEvent("revoked", Operator, new { by = Operator }).AddOperation(Verb.RevokeApproval, Operator);
 
     private static RecordedExample Ready() => Asked().Freezes().BecomesReady();
 

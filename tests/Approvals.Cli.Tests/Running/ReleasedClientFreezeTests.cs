@@ -73,6 +73,34 @@ public sealed class ReleasedClientFreezeTests(RealService service) : IClassFixtu
         (await scripts.RunAsync(wait)).Output.ShouldBe("deployed\n");
     }
 
+    [Theory]
+    [InlineData("0.4.0")]
+    [InlineData("0.5.0")]
+    public async Task Retry_under_a_used_approval_does_not_start_during_a_freeze(string version)
+    {
+        var cli = $"{FolderOf(version)}/cli/approvals";
+        var request = $"{cli} request --title Deploy --approver group:ops --idempotency-key used-{version} --wait";
+        var (_, id) = await scripts.ApproveAfterAsync(request, "true");
+        var use = $"curl -fsS -X POST -H \"Authorization: Bearer $APPROVALS_TOKEN\" $APPROVALS_URL/api/approvals/{id}/collect";
+        (await scripts.RunAsync(use)).Exit.ShouldBe(0);
+        string[] retries =
+        [
+            $"{cli} wait {id} --wait-for 2s >&2 && echo deployed",
+            $"{request} --wait-for 2s >&2 && echo deployed",
+            $"PYTHONPATH='{FolderOf(version)}/python' python3 -c 'from approvals import gate; gate.check(\"{id}\")' && echo deployed",
+        ];
+
+        await FreezeAsync();
+        foreach (var retry in retries)
+            (await scripts.RunAsync($"timeout 10 bash -c {Quoted(retry)}")).Output.ShouldBeEmpty(retry);
+
+        await LiftAsync();
+        foreach (var retry in retries)
+            (await scripts.RunAsync(retry)).Output.ShouldBe("deployed\n", retry);
+
+        static string Quoted(string command) => $"'{command.Replace("'", "'\\''", StringComparison.Ordinal)}'";
+    }
+
     private static string FolderOf(string version) => Path.GetDirectoryName(ReleasedServer.Of(version))!;
 
     /// <returns>One command for each client, which prints a line when it is approved.</returns>

@@ -31,7 +31,11 @@ internal sealed class OperationReport(CheckedRun run)
         ("ready requests released by an exemption", Requests(replay => IsReleased(replay) && replay.EventsOf("exempted").Any())),
         ("requests released after a start time", Requests(replay => IsReleased(replay) && replay.Request.Member("notBefore") is not null)),
         ("ready requests reopened by a retraction", Requests(replay => replay.EventsOf("reopened").Any())),
-        ("collections and redeems refused during a freeze", run => run.History.Operations.Count(operation => operation.Code == "frozen")),
+        ("starts refused after another run", Starts((start, _) => start.Code == "already-collected")),
+        ("starts refused after a revocation", Starts((start, _) => start.Code == "revoked")),
+        ("starts refused during a freeze", Starts((start, _) => start.Code == "frozen")),
+        ("starts that raced a revocation on another node", Starts(RacedRevocation)),
+        ("uses refused during a freeze", run => run.History.Operations.Count(operation => operation.Code == "frozen")),
     ];
 
     private readonly ILookup<Verb, Operation> byVerb = run.History.Operations.ToLookup(operation => operation.Verb);
@@ -52,6 +56,9 @@ internal sealed class OperationReport(CheckedRun run)
     private static Func<CheckedRun, int> Redeems(Func<Operation, CheckedRun, bool> predicate) =>
         run => run.History.Operations.Count(operation => operation.Verb == Verb.Redeem && predicate(operation, run));
 
+    private static Func<CheckedRun, int> Starts(Func<Operation, CheckedRun, bool> predicate) =>
+        run => run.History.Operations.Count(operation => operation.Verb == Verb.Start && predicate(operation, run));
+
     private static bool IsReleased(ApprovalReplay replay) => replay.States[^1].Status == "approved" && replay.EventsOf("held").Any();
 
     private static bool IsByPerson(ReplayedEvent ended) => ended.Text("reason") == "person";
@@ -61,8 +68,8 @@ internal sealed class OperationReport(CheckedRun run)
 
     private static bool IsDecidedAtCreation(ApprovalReplay replay) => replay.Decided!.At == replay.Events[0].At;
 
-    private static bool RacedRevocation(Operation redeem, CheckedRun run) => run.On(redeem.Approval!.Value, Verb.RevokeApproval)
-        .Any(revoke => revoke.End == End.Ok && revoke.Node != redeem.Node && revoke.Overlaps(redeem));
+    private static bool RacedRevocation(Operation use, CheckedRun run) => run.On(use.Approval!.Value, Verb.RevokeApproval)
+        .Any(revoke => revoke.End == End.Ok && revoke.Node != use.Node && revoke.Overlaps(use));
 
     private string LineOf(Verb verb) => $"{byVerb[verb].Count(),7} {verb}: {Count(verb, End.Ok)} acknowledged, "
         + $"{Count(verb, End.Fail)} refused, {Count(verb, End.Unknown)} without an answer";

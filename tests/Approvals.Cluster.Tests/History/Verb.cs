@@ -21,6 +21,7 @@ internal enum Verb
     LiftFreeze,
     Exempt,
     Collect,
+    Start,
     Read,
 
     /// <summary>One long-polling request.</summary>

@@ -4,8 +4,8 @@ using Approvals.Cluster.Tests.Support;
 namespace Approvals.Cluster.Tests.Load;
 
 /// <summary>
-/// Freezes a dedicated policy again and again. Votes and collections race the start and the end of each freeze, each on any node. The
-/// freezes also invalidate the snapshots with which the requests of all other clients are decided.
+/// Freezes a dedicated policy again and again. Votes and starts race each freeze, its end, revocations and each other, on any node.
+/// The freezes also invalidate the snapshots with which the requests of all other clients are decided.
 /// </summary>
 internal sealed class HoldClient(int number, LoadUsers users, RecordingClient client, Random random, CancellationToken cancellationToken)
 {
@@ -40,13 +40,14 @@ internal sealed class HoldClient(int number, LoadUsers users, RecordingClient cl
         var running = await CreateAsync(null);
         await ApproveAsync(running);
         await CollectAsync(running);
+        await RaceStartsAsync();
 
         var start = StartFreezeAsync(hasEndTime ? Soon() : null);
-        var races = Task.WhenAll([.. racing.Select(ApproveAsync), CollectAsync(earlier[0])]);
+        var races = Task.WhenAll([.. racing.Select(ApproveAsync), StartAsync(earlier[0])]);
         var freeze = await start;
         // Other nodes can still cache the snapshot from before the freeze.
         var reads = racing.Append(running).Select(ReadAsync);
-        await Task.WhenAll([races, .. reads, .. later[..4].Select(ApproveAsync), .. earlier.Select(UseAsync)]);
+        await Task.WhenAll([races, .. reads, .. later[..4].Select(ApproveAsync), .. earlier.Append(running).Select(UseAsync)]);
         await Task.WhenAll(ExemptAsync(earlier[1]), ExemptAsync(later[0]), RetractAndApproveAsync(later[1]));
         await client.PauseAsync(2000, cancellationToken);
         await Task.WhenAll(racing.Concat(later).Select(ReadAsync));
@@ -58,6 +59,16 @@ internal sealed class HoldClient(int number, LoadUsers users, RecordingClient cl
         foreach (var id in racing.Concat(later).Append(scheduled))
             await WaitForDecisionAsync(id);
         await Task.WhenAll(UseAsync(earlier[2]), UseAsync(scheduled));
+    }
+
+    private async Task RaceStartsAsync()
+    {
+        var (contested, revoked) = (await CreateAsync(null), await CreateAsync(null));
+        await Task.WhenAll(StartAsync(contested, "first", wait: 2), StartAsync(contested, "second", wait: 2), ApproveAsync(contested));
+        await Task.WhenAll(StartAsync(contested, "first"), StartAsync(contested, "second"), CollectAsync(contested), ApproveAsync(revoked));
+        var revoke = On(Verb.RevokeApproval, voter, revoked, "revoke") with { Body = new { reason = "Mistake" } };
+        await Task.WhenAll(StartAsync(revoked), SendAsync(revoke));
+        await StartAsync(revoked);
     }
 
     private Task<Operation> PutPolicyAsync() =>
@@ -122,9 +133,13 @@ internal sealed class HoldClient(int number, LoadUsers users, RecordingClient cl
 
     private Task UseAsync(Guid id) => Task.WhenAll(
         CollectAsync(id),
+        StartAsync(id),
         SendAsync(On(Verb.Redeem, requester, id, "redeem") with { Argument = Audience, Body = new { audience = Audience } }));
 
     private Task<Operation> CollectAsync(Guid id) => SendAsync(On(Verb.Collect, requester, id, "collect") with { Key = $"run-{id:N}" });
+
+    private Task<Operation> StartAsync(Guid id, string run = "run", int wait = 0) =>
+        SendAsync(On(Verb.Start, requester, id, $"start?wait={wait}") with { Key = $"{run}-{id:N}" });
 
     private Task<Operation> ApproveAsync(Guid id) => SendAsync(On(Verb.Approve, voter, id, "approve"));
 

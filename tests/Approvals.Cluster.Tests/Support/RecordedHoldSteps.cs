@@ -19,12 +19,18 @@ internal static class RecordedHoldSteps
     public static RecordedExample Exempts(this RecordedExample run) =>
         run.AddEvent("exempted", Operator, new { by = Operator }).AddOperation(Verb.Exempt, Operator);
 
-    public static RecordedExample Collects(this RecordedExample run) => run.AddOperation(Verb.Collect, Requester);
+    public static RecordedExample Collects(this RecordedExample run) =>
+        run.RecordsStart().AddOperation(Verb.Collect, Requester, key: "run");
+
+    public static RecordedExample RecordsStart(this RecordedExample run) => run.AddEvent("started", Requester, new { });
+
+    /// <summary>A successful response to a start, without an event.</summary>
+    public static RecordedExample Starts(this RecordedExample run, string key = "run") => run.AddOperation(Verb.Start, Requester, key: key);
 
     public static RecordedExample IsAllowedToStart(this RecordedExample run) =>
         run.Reads().With(example => example.Change(Verb.Read, read => read with { AllowsStart = true }));
 
-    public static RecordedExample IsRefusedAsFrozen(this RecordedExample run) => run.Collects()
+    public static RecordedExample IsRefusedAsFrozen(this RecordedExample run) => run.AddOperation(Verb.Collect, Requester)
         .With(example => example.Change(Verb.Collect, collect => collect with { End = End.Fail, Status = 409, Code = "frozen" }));
 
     public static RecordedExample BecomesReady(this RecordedExample run)

@@ -3,7 +3,7 @@ using static Approvals.Cluster.Tests.History.LatenessRules;
 namespace Approvals.Cluster.Tests.History.Checks;
 
 /// <summary>
-/// Nothing is approved, first used or started during a hold, nothing is held without one, and every ready request is released in time.
+/// Nothing is approved, used or started during a hold, nothing is held without one, and every ready request is released in time.
 /// <see cref="EndingCheck"/> finds a second release.
 /// </summary>
 internal static class HoldCheck
@@ -41,9 +41,8 @@ internal static class HoldCheck
         if (during.Find(operation => operation is { Verb: Verb.Read, AllowsStart: true }) is { } read)
             yield return $"{read} allowed a start during the freeze {freeze.Label}";
 
-        var canHaveStarted = run.On(id).Any(use => IsUse(use) && use.End != End.Fail && use.Invoked <= freeze.Acknowledged);
-        if (!canHaveStarted && during.Find(use => IsUse(use) && use.End == End.Ok) is { } first)
-            yield return $"{first} first used the approval during the freeze {freeze.Label}";
+        if (during.Find(use => IsUse(use) && use.End == End.Ok) is { } allowed)
+            yield return $"{allowed} used the approval during the freeze {freeze.Label}";
     }
 
     private static IEnumerable<string> OfStartTime(Guid id, ApprovalReplay replay, CheckedRun run)
@@ -76,5 +75,5 @@ internal static class HoldCheck
     private static ReplayedEvent? ApprovalOf(ApprovalReplay replay) =>
         replay.EventsOf("decided").FirstOrDefault(decided => decided.Text("outcome") == "approved" && decided.Text("cause") != "override");
 
-    private static bool IsUse(Operation operation) => operation.Verb is Verb.Collect or Verb.Redeem;
+    private static bool IsUse(Operation operation) => operation.Verb is Verb.Start or Verb.Collect or Verb.Redeem;
 }

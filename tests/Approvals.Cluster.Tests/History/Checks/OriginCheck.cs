@@ -27,10 +27,13 @@ internal static class OriginCheck
         }
     }
 
-    /// <summary>Operations on other objects also use and end an allowance, such as a create or a policy change.</summary>
+    /// <summary>
+    /// Operations on other objects also use and end an allowance, such as a create or a policy change. Two operations can cause a start,
+    /// so <see cref="StartCheck"/> finds its origin.
+    /// </summary>
     private static bool IsRequestedDirectly(ReplayedEvent replayedEvent) => replayedEvent.Type switch
     {
-        "allowance-used" => false,
+        "allowance-used" or "started" => false,
         "allowance-ended" => replayedEvent.Text("reason") == "person",
         _ => replayedEvent.Actor is not null,
     };

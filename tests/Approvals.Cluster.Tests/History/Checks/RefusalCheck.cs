@@ -23,10 +23,13 @@ internal static class RefusalCheck
         _ => false,
     };
 
+    private static bool CameAfterRevocation(Operation refused, ApprovalReplay replay, IEnumerable<Operation> others) =>
+        replay.States[^1].IsRevoked && others.Any(other => other.Verb == Verb.RevokeApproval && other.Invoked < refused.Completed);
+
     private static bool WasTrue(Operation operation, ApprovalReplay replay, IEnumerable<Operation> others, CheckedRun run) =>
         operation.Code switch
         {
-            "frozen" => operation.Verb is Verb.Collect or Verb.Redeem
+            "frozen" => operation.Verb is Verb.Start or Verb.Collect or Verb.Redeem
                 && HoldCheck.CanBeFrozen(replay, operation.Invoked, operation.Completed!.Value, run),
             // ReadCheck checks the version and the status in this response.
             "already-decided" => replay.Decided is not null && operation.Version is not null,
@@ -40,17 +43,19 @@ internal static class RefusalCheck
                     .Any(vote => vote.Text("verdict") == "approve" && InputCheck.AmountOf(vote) != operation.Argument),
             "stage-not-open" => replay.Stages.Count > 1,
             "delegation-refused" => operation.Verb == Verb.Delegate,
-            "not-decided" => operation.Verb is Verb.Collect or Verb.Redeem or Verb.RevokeApproval or Verb.ReportResult
+            "not-decided" => operation.Verb is Verb.Start or Verb.Collect or Verb.Redeem or Verb.RevokeApproval or Verb.ReportResult
                 && !others.Any(other => other.Seen is not (null or "pending") && other.Completed < operation.Invoked),
-            "not-approved" => operation.Verb is Verb.Redeem or Verb.RevokeApproval or Verb.ReportResult
+            "not-approved" => operation.Verb is Verb.Start or Verb.Redeem or Verb.RevokeApproval or Verb.ReportResult
                 && replay.States[^1].Status is "rejected" or "cancelled",
             "already-reported" => operation.Verb == Verb.ReportResult && replay.States[^1].Result is { } result
                 && result != operation.Argument
                 && others.Any(other => other.Verb == Verb.ReportResult && other.Argument == result
                     && other.Invoked < operation.Completed),
             // No policy of the load lets an approval expire, so only a revocation explains this refusal.
-            "expired" => operation.Verb == Verb.Redeem && replay.States[^1].IsRevoked
-                && others.Any(other => other.Verb == Verb.RevokeApproval && other.Invoked < operation.Completed),
+            "expired" => operation.Verb is Verb.Redeem or Verb.Collect && CameAfterRevocation(operation, replay, others),
+            "revoked" => operation.Verb == Verb.Start && CameAfterRevocation(operation, replay, others),
+            "already-collected" => StartCheck.IsStart(operation) && others.Any(other =>
+                StartCheck.IsStart(other) && other.Key != operation.Key && other.End != End.Fail && other.Invoked < operation.Completed),
             _ => false,
         };
 }
