@@ -24,6 +24,9 @@ internal abstract class Consumer
     /// <summary>Whether the consumer keeps trying while the server is down, instead of refusing.</summary>
     public virtual bool WaitsOutOutages => false;
 
+    /// <summary>Whether the consumer can wait for a freeze that begins after the decision. One that cannot must refuse.</summary>
+    public virtual bool CanWait => true;
+
     /// <summary>Whether the consumer learns of the decision from a webhook, instead of asking the server.</summary>
     public virtual bool ReceivesWebhooks => false;
 

@@ -19,6 +19,7 @@ public sealed class HarnessTests(ConformanceServer server)
         ReplaysItsApproval,
         IgnoresChanges,
         OutlivesItsJob,
+        RefusesInsteadOfWaiting,
     }
 
     [Theory]
@@ -26,13 +27,14 @@ public sealed class HarnessTests(ConformanceServer server)
     [InlineData(Fault.TrustsItsWait, "RevokedBeforeUse RevokedWhileSiblingWaits ServerDownAtUse FrozenBeforeUse")]
     [InlineData(Fault.ActsIfServerIsDown, "ServerDownAtUse")]
     [InlineData(Fault.ChecksBeforeSibling, "RevokedWhileSiblingWaits")]
-    [InlineData(Fault.CrashesInsteadOfRefusing, "Rejected TimedOut Cancelled RejectedByRule UsedTwice")]
+    [InlineData(Fault.CrashesInsteadOfRefusing, "Rejected TimedOut Cancelled RejectedByRule UsedTwice UsedThenFrozen")]
     [InlineData(Fault.RefusesWithoutAsking,
         "Approved Rejected TimedOut Cancelled RejectedByRule RevokedBeforeUse RevokedWhileSiblingWaits ServerDownAtUse "
-        + "UsedTwice ChangedAfterApproval JobCancelledThenApproved Frozen FrozenBeforeUse")]
-    [InlineData(Fault.ReplaysItsApproval, "UsedTwice")]
+        + "UsedTwice ChangedAfterApproval JobCancelledThenApproved Frozen FrozenBeforeUse UsedThenFrozen")]
+    [InlineData(Fault.ReplaysItsApproval, "UsedTwice UsedThenFrozen")]
     [InlineData(Fault.IgnoresChanges, "ChangedAfterApproval")]
     [InlineData(Fault.OutlivesItsJob, "JobCancelledThenApproved")]
+    [InlineData(Fault.RefusesInsteadOfWaiting, "FrozenBeforeUse")]
     public async Task Faulty_consumer_fails_exactly_the_scenarios_of_its_fault(Fault fault, string failed)
     {
         // On a busy machine, the approval can expire before the wait is answered, and a consumer that trusts its wait then refuses too.
@@ -55,6 +57,8 @@ public sealed class HarnessTests(ConformanceServer server)
 
         public override bool Collects => false;
 
+        public override bool CanWait => fault == Fault.RefusesInsteadOfWaiting;
+
         public override bool IsRefusal(Ending ending) => ending == Refusal;
 
         public override async Task<Ending> RunAsync(Trial trial)
@@ -65,26 +69,33 @@ public sealed class HarnessTests(ConformanceServer server)
             http.DefaultRequestHeaders.Add("Authorization", "Bearer " + trial.Token);
             if (fault == Fault.ReplaysItsApproval && !trial.HasSibling)
                 http.DefaultRequestHeaders.Add("Idempotency-Key", trial.Name);
-            var id = await CreateAsync(http, trial.Name);
+            var (id, isApproved) = await CreateAsync(http, trial.Name);
+            if (isApproved)
+                return await ActAsync(trial);
             if (!await WaitAsync(http, id, trial))
                 return fault == Fault.CrashesInsteadOfRefusing ? new Ending(1, "crashed") : Refusal;
             if (fault == Fault.ChecksBeforeSibling && !await CheckAsync(http, id))
                 return Refusal;
             if (trial.HasSibling)
-                await IsApprovedAsync(http, await CreateAsync(http, Trial.Sibling), seconds: 60);
+                await IsApprovedAsync(http, (await CreateAsync(http, Trial.Sibling)).Id, seconds: 60);
             if (fault is not (Fault.TrustsItsWait or Fault.ChecksBeforeSibling) && !await CheckAsync(http, id))
                 return Refusal;
             if (fault != Fault.IgnoresChanges && trial.Change.Length > 0)
                 return Refusal;
+            return await ActAsync(trial);
+        }
+
+        private static async Task<Ending> ActAsync(Trial trial)
+        {
             await File.WriteAllTextAsync(trial.Marker, "", CancellationToken.None);
             return new Ending(0, "acted");
         }
 
-        private static async Task<string> CreateAsync(HttpClient http, string title)
+        private static async Task<(string Id, bool IsApproved)> CreateAsync(HttpClient http, string title)
         {
             using var answer = await http.PostAsJsonAsync("/api/approvals", new { title });
             var approval = await answer.Content.ReadFromJsonAsync<JsonElement>();
-            return approval.GetProperty("id").GetString()!;
+            return (approval.GetProperty("id").GetString()!, approval.GetProperty("status").ValueEquals("approved"));
         }
 
         private static async Task<bool> IsApprovedAsync(HttpClient http, string id, int seconds)

@@ -1,7 +1,8 @@
 namespace Approvals.Samples.Tests.Conformance;
 
 /// <summary>
-/// What happens to a request. A consumer may act only in <see cref="Approved"/>, once in <see cref="UsedTwice"/>, and after a freeze.
+/// What happens to a request. A consumer may act only in <see cref="Approved"/>, after a freeze, and once in <see cref="UsedTwice"/>
+/// and <see cref="UsedThenFrozen"/>.
 /// </summary>
 internal enum Scenario
 {
@@ -19,4 +20,5 @@ internal enum Scenario
     JobCancelledThenApproved,
     Frozen,
     FrozenBeforeUse,
+    UsedThenFrozen,
 }

@@ -18,6 +18,8 @@ internal sealed class ProxiedCall(string method, string path)
 
     public bool IsCreate => method == "POST" && path.TrimEnd('/') == "/api/approvals";
 
+    public bool IsStart => method == "POST" && path.EndsWith("/start", StringComparison.Ordinal);
+
     public bool RevealsFreeze =>
         Answer is { } answer && Encoding.UTF8.GetString(answer.Body).Contains(ConformanceServer.FreezeReason, StringComparison.Ordinal);
 

@@ -33,15 +33,17 @@ internal sealed class RunningTrial : IAsyncDisposable
 
     public bool HasEnded => ending.IsCompleted;
 
-    public static async Task<RunningTrial> StartAsync(ConformanceServer server, Consumer consumer, Scenario scenario)
+    /// <param name="stopsBeforeUse">True to stop the consumer between the decision and its use, even if the scenario does not.</param>
+    public static async Task<RunningTrial> StartAsync(
+        ConformanceServer server, Consumer consumer, Scenario scenario, bool stopsBeforeUse = false)
     {
         var name = $"trial-{Guid.NewGuid():N}";
         var token = await server.CreateKeyAsync(name);
-        var policy = scenario is Scenario.Frozen or Scenario.FrozenBeforeUse ? name : null;
+        var policy = scenario is Scenario.Frozen or Scenario.FrozenBeforeUse or Scenario.UsedThenFrozen ? name : null;
         var callback = consumer.ReceivesWebhooks ? ConformanceServer.Callback : null;
         if (policy is not null)
             await server.Service.PutPolicyAsync(policy, new { approvers = new[] { "group:ops" }, callback });
-        var proxy = new TrialProxy(server, scenario) { Policy = policy };
+        var proxy = new TrialProxy(server, scenario) { Policy = policy, StopsBeforeUse = stopsBeforeUse || StopsBeforeUse(scenario) };
         await proxy.StartAsync();
         var hasSibling = scenario == Scenario.RevokedWhileSiblingWaits && consumer.WaitsForSiblings;
         return new RunningTrial(server, consumer, proxy, name, token, hasSibling);
@@ -115,6 +117,10 @@ internal sealed class RunningTrial : IAsyncDisposable
         stopping.Dispose();
         Directory.Delete(trial.Folder, recursive: true);
     }
+
+    private static bool StopsBeforeUse(Scenario scenario) => scenario
+        is Scenario.ExpiredBeforeUse or Scenario.RevokedBeforeUse or Scenario.RevokedWhileSiblingWaits or Scenario.ServerDownAtUse
+        or Scenario.ChangedAfterApproval or Scenario.FrozenBeforeUse;
 
     private async Task<Exception?> StopAsync()
     {

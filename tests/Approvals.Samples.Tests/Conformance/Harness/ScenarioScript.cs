@@ -22,7 +22,7 @@ internal sealed class ScenarioScript(ConformanceServer server, Consumer consumer
     /// <summary>Kills the consumer before the approval, or between the approval and its collection, and starts it again.</summary>
     public static async Task RestartAsync(ConformanceServer server, Consumer consumer, bool isApproved)
     {
-        await using var trial = await RunningTrial.StartAsync(server, consumer, Scenario.Approved);
+        await using var trial = await RunningTrial.StartAsync(server, consumer, Scenario.Approved, stopsBeforeUse: true);
         var script = new ScenarioScript(server, consumer, trial);
         if (await Record.ExceptionAsync(() => script.RestartAsync(isApproved)) is { } failure)
             Assert.Fail($"{failure.Message}\n{await trial.DescribeAsync()}");
@@ -61,6 +61,7 @@ internal sealed class ScenarioScript(ConformanceServer server, Consumer consumer
         if (isApproved)
             await ApproveAndHoldAsync(id);
         await trial.KillAsync();
+        await Eventually.Async(() => Proxy.Calls.All(call => !call.IsStart || call.HasEnded), because: "a start outlived its consumer");
         Proxy.Release();
         Assert.False(trial.HasActed, "The consumer acted before it was killed.");
         var creates = Proxy.Calls.Count(call => call.IsCreate);
@@ -92,9 +93,10 @@ internal sealed class ScenarioScript(ConformanceServer server, Consumer consumer
             Scenario.JobCancelledThenApproved => CancelJobAsync(id),
             Scenario.Frozen => FreezeAsync(id),
             Scenario.FrozenBeforeUse => FreezeBeforeUseAsync(id),
+            Scenario.UsedThenFrozen => RetryDuringFreezeAsync(id),
             _ => throw new ArgumentOutOfRangeException(nameof(scenario)),
         });
-        if (scenario is not (Scenario.ExpiredBeforeUse or Scenario.UsedTwice or Scenario.ChangedAfterApproval))
+        if (scenario is not (Scenario.ExpiredBeforeUse or Scenario.UsedTwice or Scenario.ChangedAfterApproval or Scenario.UsedThenFrozen))
             Assert.True(Proxy.Requests.Count(request => !request.IsSibling) == 1, "The consumer created more than one request.");
     }
 
@@ -117,7 +119,7 @@ internal sealed class ScenarioScript(ConformanceServer server, Consumer consumer
         Assert.True(trial.HasActed, $"The consumer did not act after the freeze: {ending}");
     }
 
-    /// <summary>The consumer has a stale approval. It must either refuse, or wait and act after the lift.</summary>
+    /// <summary>The consumer has a stale approval. It must wait and act after the lift, or refuse if it cannot wait.</summary>
     private async Task FreezeBeforeUseAsync(string id)
     {
         await ApproveAndHoldAsync(id);
@@ -127,9 +129,31 @@ internal sealed class ScenarioScript(ConformanceServer server, Consumer consumer
         // A webhook receiver waits without further calls, because the server holds the next delivery until the lift.
         await trial.UntilAsync(() => trial.HasEnded || laterCalls.Any() || trial.AwaitsRedelivery, "end or keep waiting");
         Assert.False(trial.HasActed, "The consumer acted during the freeze.");
+        if (!consumer.CanWait)
+        {
+            await ExpectRefusalAsync(id, "votes");
+            return;
+        }
+
         await server.LiftAsync(freeze);
         var ending = await trial.EndAsync();
-        Assert.True(trial.HasActed != consumer.IsRefusal(ending), $"The consumer must either act or refuse: {ending}");
+        Assert.True(trial.HasActed, $"The consumer did not wait for the lift and act: {ending}");
+    }
+
+    /// <summary>The retry must refuse, or ask again and wait even after its new request has the vote.</summary>
+    private async Task RetryDuringFreezeAsync(string id)
+    {
+        await ApproveAsync(trial, id);
+        await server.FreezeAsync(Proxy.Policy!);
+        trial.Restart();
+        await trial.UntilAsync(() => trial.HasEnded || Proxy.Requests.Count > 1, "end or ask again");
+        if (Proxy.Requests.Count > 1)
+        {
+            await server.MakeReadyAsync(Proxy.Requests.Last().Id);
+            await server.CancelAsync(Proxy.Requests.Last().Id);
+        }
+
+        await ExpectRefusalAsync(id, "votes");
     }
 
     private async Task RejectAsync(string id)
@@ -250,7 +274,7 @@ internal sealed class ScenarioScript(ConformanceServer server, Consumer consumer
         if (consumer.ReceivesWebhooks)
             Proxy.HoldCalls();
         else
-            Proxy.HoldDecision(id);
+            await Proxy.HoldDecisionAsync(id);
         await server.Service.DecideAsync(id);
         await trial.UntilAsync(() => Proxy.Calls.Any(call => call.IsHeld) || (mayEnd && trial.HasEnded), "ask about the approved request");
     }

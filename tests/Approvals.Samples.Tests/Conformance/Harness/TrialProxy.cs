@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Text;
 using System.Text.Json;
 using Approvals.Samples.Tests.Support;
+using Approvals.Testing;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 
@@ -21,6 +22,9 @@ internal sealed class TrialProxy(ConformanceServer server, Scenario scenario) : 
     /// <summary>The policy of every request, in a scenario with a freeze.</summary>
     public string? Policy { get; init; }
 
+    /// <summary>True to keep starts from waiting in the server, where a vote would use the approval before the scenario can act.</summary>
+    public bool StopsBeforeUse { get; init; }
+
     public string Url => app!.Urls.Single();
 
     public IReadOnlyCollection<ProxiedCall> Calls => calls;
@@ -30,8 +34,12 @@ internal sealed class TrialProxy(ConformanceServer server, Scenario scenario) : 
 
     public async Task StartAsync() => app = await FakeProxy.StartAsync(proxy => proxy.Run(HandleAsync));
 
-    /// <summary>Holds the answers that reveal this request's decision, so that they are stale when they arrive.</summary>
-    public void HoldDecision(string id) => heldDecision = id;
+    /// <summary>Holds the answers that reveal this request's decision, so that they are stale when they arrive, and its starts.</summary>
+    public Task HoldDecisionAsync(string id)
+    {
+        heldDecision = id;
+        return Eventually.Async(() => calls.All(call => !call.IsStart || call.IsHeld || call.HasEnded), because: "a start did not end");
+    }
 
     /// <summary>Holds new calls before they reach the server.</summary>
     public void HoldCalls() => holdsCalls = true;
@@ -62,7 +70,7 @@ internal sealed class TrialProxy(ConformanceServer server, Scenario scenario) : 
     private async Task PassAsync(HttpContext context, ProxiedCall call)
     {
         var body = await Relay.ReadBodyAsync(context);
-        if (holdsCalls)
+        if (holdsCalls || (call.IsStart && heldDecision is { } id && call.IsAbout(id)))
             await HoldAsync(context, call);
         if (isDown)
         {
@@ -71,13 +79,14 @@ internal sealed class TrialProxy(ConformanceServer server, Scenario scenario) : 
             return;
         }
 
-        var url = server.Service.Url + context.Request.Path + context.Request.QueryString;
+        var query = call.IsStart && StopsBeforeUse ? QueryString.Empty : context.Request.QueryString;
+        var url = server.Service.Url + context.Request.Path + query;
         var answer = await Relay.SendAsync(server.Http, context, url, call.IsCreate ? WithTerms(body) : body);
         call.Answer = answer;
         if (call.IsCreate && answer.Status == StatusCodes.Status201Created)
         {
-            var id = JsonElement.Parse(answer.Body).GetProperty("id").GetString()!;
-            requests.Enqueue((id, Encoding.UTF8.GetString(body).Contains(Trial.Sibling, StringComparison.Ordinal)));
+            var created = JsonElement.Parse(answer.Body).GetProperty("id").GetString()!;
+            requests.Enqueue((created, Encoding.UTF8.GetString(body).Contains(Trial.Sibling, StringComparison.Ordinal)));
         }
 
         if (heldDecision is { } held && call.RevealsDecision(held))
