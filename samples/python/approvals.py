@@ -2,17 +2,17 @@
 
     approvals = Approvals()                                   # APPROVALS_URL, APPROVALS_TOKEN
     request = approvals.create(title="Deploy 4711", approvers=["group:ops"])
-    approvals.wait(request["id"])                             # as long as it takes, also across restarts of the service
-    approvals.check(request["id"])                            # immediately before the action; raises unless it may run
+    approvals.start(request["id"])                            # waits until the action may start; raises if it must not
 
 Without APPROVALS_TOKEN, each call reads APPROVALS_TOKEN_FILE, or fetches a GitHub Actions token for APPROVALS_OIDC_AUDIENCE.
 
 As a command it asks, waits, and exits 0 approved, 10 rejected, 12 cancelled, 14 expired or revoked, 1 error. Stopped before
-the decision, it withdraws the request. APPROVAL_KEY makes a repeat find the same request:
+the decision, it withdraws the request. With APPROVAL_KEY, every run gets the same request and does not use it up:
 
     python3 approvals.py "Deploy 4711" group:ops && ./deploy.sh
 """
 
+import contextlib
 import http.client
 import json
 import os
@@ -25,6 +25,9 @@ import urllib.error
 import urllib.parse
 import urllib.request
 import uuid
+from typing import Callable, Optional
+
+VERSION = "0.6.0"
 
 
 class Refused(Exception):
@@ -55,6 +58,7 @@ class Approvals:
         self.token = token or os.environ.get("APPROVALS_TOKEN", "")
         self._token_file = os.environ.get("APPROVALS_TOKEN_FILE")
         self._audience = os.environ.get("APPROVALS_OIDC_AUDIENCE")
+        self._last_notice = None
 
     def create(self, key=None, **request):
         """Asks for an approval and returns it. The fields are those of POST /api/approvals; only title is required.
@@ -74,6 +78,14 @@ class Approvals:
     def get(self, id):
         return self._call("GET", "/api/approvals/" + id)
 
+    def start(self, id: str, key: Optional[str] = None) -> dict:
+        """Waits until the action may start, and uses up the approval. Raises Refused if the action must not run.
+
+        It waits for the decision, for the end of a freeze and for the server. A second call fails unless both calls have the same random key.
+        """
+        key = key or uuid.uuid4().hex
+        return self._when_allowed(id, lambda: self._start_now(id, key))
+
     def check(self, id: str) -> dict:
         """Returns the approval if the server says that it holds now. Raises Refused otherwise, and if the server cannot be reached.
 
@@ -89,15 +101,14 @@ class Approvals:
         status = approval.get("effectiveStatus", approval["status"])
         if status == "approved":
             return approval
-        detail = "%s: %s" % (status, reason_of(approval)) if approval["decision"] else "The request is still pending."
-        raise Refused(409, {"code": "not-approved", "detail": detail, "approval": approval})
+        raise _not_approved(approval)
 
     def pending(self, **query):
         """The first requests that wait, by the query of GET /api/approvals/pending."""
         return self._call("GET", "/api/approvals/pending?" + urllib.parse.urlencode(query))["items"]
 
     def wait(self, id, seconds=None):
-        """Returns the approval as soon as it is decided; None when the seconds are over before."""
+        """Returns the approval as soon as it is decided; None when the seconds are over before. Guard an action with `start`."""
         end = None if seconds is None else time.monotonic() + seconds
         while end is None or time.monotonic() < end:
             left = 50 if end is None else max(1, min(50, int(end - time.monotonic())))
@@ -107,6 +118,10 @@ class Approvals:
                 return decided
             if time.monotonic() - start < left / 2:
                 time.sleep(1)  # A node that stops answers early; another one takes the next call.
+                continue
+            # A freeze can hold a pending request. The wait does not depend on this call.
+            with contextlib.suppress(Refused, OSError, http.client.HTTPException):
+                self._report_hold(self._call("GET", "/api/approvals/" + id, attempts=1))
         return None
 
     def approve(self, id, **vote):
@@ -115,12 +130,49 @@ class Approvals:
     def reject(self, id, reason, **vote):
         return self._call("POST", "/api/approvals/%s/reject" % id, dict(vote, reason=reason))
 
-    def cancel(self, id, reason=None):
-        return self._call("POST", "/api/approvals/%s/cancel" % id, {"reason": reason})
+    def cancel(self, id, reason=None, withdrawn=False):
+        """A program that cancels its own request because it stops waiting passes `withdrawn`."""
+        headers = {"Approval-Reason-Code": "withdrawn"} if withdrawn else {}
+        return self._call("POST", "/api/approvals/%s/cancel" % id, {"reason": reason}, headers=headers)
 
     def report_result(self, id: str, outcome: str, **details: object) -> dict:
         """Reports whether the approved action "succeeded" or "failed". The details are exitCode, message and link."""
         return self._call("POST", "/api/approvals/%s/result" % id, dict(details, outcome=outcome))
+
+    def _when_allowed(self, id: str, attempt: Callable[[], dict]) -> dict:
+        """The start loop. The attempt is a start, or a check for a caller that does not use up the approval."""
+        while True:
+            # A long poll would report a freeze only when it ends.
+            decided = self._call("GET", "/api/approvals/%s/decision?wait=0" % id, attempts=None) or self.wait(id)
+            if decided["status"] != "approved":
+                raise _not_approved(decided)
+            try:
+                approval = attempt()
+                self._last_notice = None
+                return approval
+            except Refused as refused:
+                is_temporary = refused.status in (408, 429) or refused.status >= 500 or refused.code == "frozen"
+                if not is_temporary:
+                    raise
+                self._say_once(refused.code, str(refused))
+            time.sleep(random.uniform(1, 2))
+
+    def _start_now(self, id: str, key: str) -> dict:
+        try:
+            return self._call("POST", "/api/approvals/%s/start" % id, key=key, attempts=None)
+        except Refused as refused:
+            if refused.code != "http-404":
+                raise
+        return _collect_and_check(self, id, key)
+
+    def _report_hold(self, approval: dict) -> None:
+        if (approval.get("hold") or {}).get("kind") == "freeze":
+            self._say_once("frozen", "On hold for a freeze: %s" % approval["hold"]["reason"])
+
+    def _say_once(self, code: str, text: str) -> None:
+        if code != self._last_notice:
+            print(text, file=sys.stderr, flush=True)
+        self._last_notice = code
 
     def _renews_token(self) -> bool:
         return not self.token and bool(self._token_file or self._audience)
@@ -138,9 +190,10 @@ class Approvals:
         source = "APPROVALS_TOKEN_FILE" if self._token_file else "the GitHub Actions token endpoint"
         raise Refused(401, {"code": "token-unavailable", "detail": "Cannot get a token from %s." % source})
 
-    def _call(self, method, path, body=None, key=None, attempts=8, end=None):
+    def _call(self, method, path, body=None, key=None, attempts=8, end=None, headers=()):
         """Repeats what did not get an answer. Every call may be repeated: it has a key, or the same effect again."""
-        headers = {"Content-Type": "application/json", "Accept": "application/json"}
+        headers = {"Content-Type": "application/json", "Accept": "application/json", "User-Agent": "approvals.py/" + VERSION, **dict(headers)}
+        is_start = path.endswith("/start")
         if key:
             headers["Idempotency-Key"] = key
         data = None if body is None else json.dumps(body).encode()
@@ -152,6 +205,8 @@ class Approvals:
                 headers["Authorization"] = "Bearer " + self._current_token()
                 with open_without_redirects(urllib.request.Request(self.url + path, data, headers, method=method), timeout=70) as answer:
                     text = answer.read()
+                if is_start and (answer.status, answer.headers.get("Approval-Status")) != (200, "approved"):
+                    raise Refused(answer.status, {"detail": "The response lacks the header Approval-Status: approved. A proxy may have sent it."})
                 if text and not text.startswith(b"{"):
                     raise OSError("A proxy returned a web page instead of the server's response.")
                 return json.loads(text) if text else None
@@ -164,8 +219,13 @@ class Approvals:
                 # A balancer may lead to a page about maintenance for a while (302, 303, 307).
                 is_renewable = error.code == 401 and self._renews_token()
                 is_transient = error.code >= 500 or error.code in (302, 303, 307, 408, 429) or refused.code == "in-flight"
+                # The start loop handles a 408 that has a code, and a redirect stops it.
+                if is_start and (error.code < 400 or (error.code == 408 and "code" in refused.problem)):
+                    raise refused from None
                 # Only a wait has unlimited attempts, and it continues during a freeze.
-                is_transient = is_transient or (refused.code == "frozen" and attempts is None)
+                if refused.code == "frozen" and attempts is None:
+                    self._say_once(refused.code, str(refused))
+                    is_transient = True
                 if refused.code == "moved" or not (is_transient or is_renewable):
                     raise refused from None
             except (OSError, http.client.HTTPException) as error:
@@ -189,6 +249,31 @@ def reason_of(decided):
     if decision.get("supersededBy"):
         return "replaced by %s" % decision["supersededBy"]
     return decision["reason"] or decision["cause"]
+
+
+def _not_approved(approval: dict) -> Refused:
+    status = approval.get("effectiveStatus", approval["status"])
+    detail = "%s: %s" % (status, reason_of(approval)) if approval["decision"] else "The request is still pending."
+    return Refused(409, {"code": "not-approved", "detail": detail, "approval": approval})
+
+
+# The adapter for servers before 0.6.0, which have neither `start` nor reason codes.
+WITHDRAWAL_REASON = "The program that asked has ended."
+
+
+def _collect_and_check(approvals: Approvals, id: str, key: str) -> dict:
+    try:
+        approvals._call("POST", "/api/approvals/%s/collect" % id, key=key, attempts=None)
+    except Refused as refused:
+        # Servers before 0.1.0 cannot collect.
+        if refused.code != "http-404":
+            raise
+    return approvals.check(id)
+
+
+def _is_withdrawn(approval: dict) -> bool:
+    decision = approval.get("decision") or {}
+    return decision.get("reasonCode") == "withdrawn" or decision.get("reason") == WITHDRAWAL_REASON
 
 
 def _read_token(path: str) -> str:
@@ -224,7 +309,7 @@ def _problem(error):
 
 
 def main(title, *approvers):
-    approvals, ended = Approvals(), "The program that asked has ended."
+    approvals = Approvals()
     key, request, signals = os.environ.get("APPROVAL_KEY") or uuid.uuid4().hex, None, []
 
     def stop(number, _):
@@ -237,7 +322,7 @@ def main(title, *approvers):
         signal.signal(number, stop)
     asked = approvals.create(key, title=title, approvers=list(approvers) or None)
     # A start before this one had the same key, and withdrew its request when it was stopped. That is no answer for this one.
-    while (asked.get("decision") or {}).get("reason") == ended:
+    while _is_withdrawn(asked):
         key += "+"
         asked = approvals.create(key, title=title, approvers=list(approvers) or None)
     try:
@@ -245,21 +330,26 @@ def main(title, *approvers):
         if signals:
             sys.exit(128 + signals[0])
         print("Waiting for %s/approvals/%s" % (approvals.url, request["id"]), file=sys.stderr)
-        if request.get("hold"):
-            print("On hold for a freeze: %s" % request["hold"]["reason"], file=sys.stderr)
-        approvals.wait(request["id"])
+        approvals._report_hold(request)
+        if os.environ.get("APPROVAL_KEY"):
+            approval = approvals._when_allowed(request["id"], lambda: approvals.check(request["id"]))
+        else:
+            approval = approvals.start(request["id"])
     except SystemExit:
-        approvals.cancel(request["id"], ended)
+        try:
+            approvals.cancel(request["id"], WITHDRAWAL_REASON, withdrawn=True)
+        except Refused as refused:
+            # An approval that waits for the end of a freeze is already decided.
+            if refused.code != "already-decided":
+                raise
         raise
-    print("approved: %s" % reason_of(approvals.check(request["id"])), file=sys.stderr)
+    print("approved: %s" % reason_of(approval), file=sys.stderr)
     return 0
 
 
 def _exit_code(error: Refused) -> int:
-    if error.code in ("expired", "revoked"):
+    if error.code in ("expired", "revoked", "erased"):
         return 14
-    if error.code == "frozen":
-        return 13
     status = error.problem.get("approval", {}).get("status")
     return {"rejected": 10, "cancelled": 12}.get(status, 1)
 

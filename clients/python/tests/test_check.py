@@ -97,7 +97,7 @@ class Check(Service):
                 ApprovalsClient(service.url).check("4711")
 
     def test_used_approval_starts_nothing_during_a_freeze(self) -> None:
-        pauses = without_pauses(self, "_gate")
+        pauses = without_pauses(self, "_start_loop")
         hold = {"kind": "freeze", "reason": "Incident", "until": None}
         frozen = Reply(200, approval(startHold=hold))
         answers = in_turn(frozen, frozen, frozen, Reply(200, approval()))
@@ -123,13 +123,19 @@ class Check(Service):
             with self.assertRaisesRegex(NotApproved, "has expired"):
                 client.check("4711")
 
-    def test_ask_gives_up_if_the_server_stays_down_at_the_check(self) -> None:
+    def test_ask_waits_for_the_server_at_the_check(self) -> None:
         without_pauses(self, "_calls")
-        answers = in_turn(Reply(201, approval()), None)
-        with mock.patch("approvals._gate._CHECK_PATIENCE", 0):
+        without_pauses(self, "_waits")
+        without_pauses(self, "_start_loop")
+        outage = [None] * 20
+        revoked = Reply(200, approval(effectiveStatus="revoked"))
+        answers = in_turn(Reply(201, approval()), *outage, revoked)
+        with mock.patch("approvals._start_loop.report_outage") as report:
             with FakeService(answers) as service:
-                with self.assertRaisesRegex(NotApproved, "No response"):
+                with self.assertRaises(ApprovalsException) as refused:
                     Gate(ApprovalsClient(service.url)).ask("Deploy")
+        self.assertEqual(refused.exception.code, "revoked")
+        report.assert_called_once()
 
     def test_receipt_of_a_revoked_approval_does_not_approve(self) -> None:
         id = self.revoked()

@@ -18,7 +18,7 @@ from typing import (
     Union,
 )
 
-from ._client import ApprovalsClient
+from ._client import ApprovalsClient, _checked
 from ._contracts import (
     Approval,
     ApprovalChange,
@@ -33,7 +33,8 @@ from ._contracts import (
     ResultOutcome,
     Status,
 )
-from ._not_approved import StillPending
+from ._handover import handover
+from ._notices import Notices
 
 T = TypeVar("T")
 
@@ -75,6 +76,17 @@ class AsyncApprovalsClient:
     ) -> Preview:
         return await self.run(self._client.preview, request)
 
+    async def start(
+        self,
+        id: str,
+        idempotency_key: Optional[str] = None,
+        *,
+        timeout: Optional[float] = None,
+    ) -> Approval:
+        with handover.lend(id, _checked(idempotency_key)) as key:
+            loop = self._client._start_loop(id, key, timeout)
+            return await loop.run_async(self.run)
+
     async def check(self, id: str) -> Approval:
         return await self.run(self._client.check, id)
 
@@ -84,12 +96,7 @@ class AsyncApprovalsClient:
     async def wait_for_decision(
         self, id: str, timeout: Optional[float] = None
     ) -> Approval:
-        decision = asyncio.wrap_future(self._client.decision(id))
-        try:
-            return await asyncio.wait_for(decision, timeout)
-        except asyncio.TimeoutError:
-            # asyncio has a TimeoutError of its own before Python 3.11.
-            raise StillPending(f"Request {id} is still pending.") from None
+        return await self._client._waits.wait_async(id, timeout, Notices())
 
     def changes(
         self, since: Optional[int] = None
@@ -149,8 +156,12 @@ class AsyncApprovalsClient:
     async def revoke_delegation(self, id: str) -> Approval:
         return await self.run(self._client.revoke_delegation, id)
 
-    async def cancel(self, id: str, reason: Optional[str] = None) -> Approval:
-        return await self.run(self._client.cancel, id, reason)
+    async def cancel(
+        self, id: str, reason: Optional[str] = None, *, withdrawn: bool = False
+    ) -> Approval:
+        return await self.run(
+            self._client.cancel, id, reason, withdrawn=withdrawn
+        )
 
     async def revoke(self, id: str, reason: str) -> Approval:
         return await self.run(self._client.revoke, id, reason)

@@ -19,6 +19,7 @@ from ._errors import (
 )
 from ._http import Answer, Connections
 from ._tokens import TokenSource
+from ._version import VERSION
 
 Token = Union[str, Callable[[], str]]
 
@@ -37,6 +38,7 @@ class Call(NamedTuple):
     key: Optional[str] = None
     # Set when any attempt starts to send. None if that is not tracked.
     sent: Optional[threading.Event] = None
+    reason_code: Optional[str] = None
 
     @staticmethod
     def get(path: str, **query: Any) -> "Call":
@@ -104,6 +106,10 @@ class Exchange:
         self._max_retry_after = max_retry_after
 
     def send(self, call: Call) -> bytes:
+        """The body of the response to `request`."""
+        return self.request(call).body
+
+    def request(self, call: Call) -> Answer:
         """Repeats the call while that may help."""
         call = call._replace(sent=threading.Event())
         backoff = Backoff()
@@ -115,6 +121,7 @@ class Exchange:
                 if (
                     attempt >= self._max_attempts
                     or not failure.may_pass
+                    or failure._is_delay
                     or (failure.retry_after or 0) > self._max_retry_after
                 ):
                     raise
@@ -122,7 +129,7 @@ class Exchange:
             attempt += 1
             time.sleep(delay)
 
-    def once(self, call: Call, timeout: float = 70.0) -> bytes:
+    def once(self, call: Call, timeout: float = 70.0) -> Answer:
         """Raises ApprovalsException for everything but a success."""
         token = self._current_token()
         answer = self._attempt(call, token, timeout)
@@ -135,7 +142,7 @@ class Exchange:
         kind = answer.headers.get("Content-Type", "")
         is_page = "text/html" in kind or answer.body.lstrip()[:1] == b"<"
         if 200 <= answer.status < 300 and not is_page:
-            return answer.body
+            return answer
         failure = self._failure(call, answer)
         if answer.status == 401 and self._source:
             failure._is_within_token_grace = self._source.record_fault()
@@ -160,11 +167,15 @@ class Exchange:
 
     def _try(self, call: Call, token: str, timeout: float) -> Answer:
         headers = {
-            "Accept": "application/json", "User-Agent": "approvals-python"}
+            "Accept": "application/json",
+            "User-Agent": f"approvals-python/{VERSION}",
+        }
         if token:
             headers["Authorization"] = "Bearer " + token
         if call.key is not None:
             headers["Idempotency-Key"] = call.key
+        if call.reason_code is not None:
+            headers["Approval-Reason-Code"] = call.reason_code
         if call.body is not None:
             headers["Content-Type"] = "application/json"
         try:
@@ -207,10 +218,12 @@ class Exchange:
             how = "returned a web page"
             if location is not None:
                 how = "redirected to " + location.split("?")[0]
-            return ApprovalsException(
+            intercepted = ApprovalsException(
                 f"A proxy {how} instead of forwarding the server's response; "
                 "the outcome is unknown."
             )
+            intercepted._status_of_proxy = answer.status
+            return intercepted
         problem = _problem(answer.body)
         message = problem.get("detail") or problem.get("title")
         texts = [str(message or f"The server returned HTTP {answer.status}.")]

@@ -1,5 +1,6 @@
 """The client of an approval service."""
 
+import functools
 import os
 import weakref
 from concurrent.futures import Future
@@ -36,6 +37,9 @@ from ._errors import ApprovalsException, ErrorCodes
 from ._handover import handover
 from ._http import Connections
 from ._json import hash_of, plain
+from ._notices import Notices
+from ._start import start_now
+from ._start_loop import StartLoop
 from ._tokens import source_from_environment
 from ._waits import Waits, changes
 
@@ -94,7 +98,7 @@ class ApprovalsClient:
         With the same key (1 to 255 visible ASCII characters) and the same
         request, a repeat, also by another process, returns the same approval;
         when that has expired, it asks anew. With `until_collected` the key
-        asks anew as soon as `collect` has told the decision.
+        asks again after a successful `start` or `collect`.
         """
         if isinstance(request, CreateApproval):
             request = request.to_json()
@@ -121,6 +125,29 @@ class ApprovalsClient:
         call = Call.post("/api/approvals/preview", request)
         return Preview(read(self._exchange.send(call)))
 
+    def start(
+        self,
+        id: str,
+        idempotency_key: Optional[str] = None,
+        *,
+        timeout: Optional[float] = None,
+    ) -> Approval:
+        """Waits until the action may start, and uses up the approval.
+
+        Run the action immediately afterward. The call waits for the decision,
+        for the end of a freeze and for an unreachable server. It raises
+        NotApproved for every reason not to proceed. After `timeout` seconds,
+        the ApprovalsException says what the call waits for, and `may_pass` is
+        true. With `timeout=0`, the call does not wait.
+
+        A second call fails with the code `already-collected`, unless both
+        calls have the same key. The key identifies one run: use a random
+        value, and never the key of `create` or a job ID. A use by this
+        process's gate and the first call after it count as one.
+        """
+        with handover.lend(id, _checked(idempotency_key)) as key:
+            return self._start_loop(id, key, timeout).run()
+
     def check(self, id: str) -> Approval:
         """Returns the approval if the server says that it holds now.
 
@@ -141,12 +168,13 @@ class ApprovalsClient:
         the wait; a refusal does, and so do `timeout` seconds, with a
         TimeoutError. The approval stays pending. One that was approved, and
         counts no more, is an ApprovalsException with the code `expired`.
+        A rejection is returned, so guard an action with `start` instead.
         """
-        return self._waits.wait(id, timeout)
+        return self._waits.wait(id, timeout, Notices())
 
     def decision(self, id: str) -> "Future[Approval]":
         """The same as a future, for thousands at once over one connection."""
-        return self._waits.join(id)
+        return self._waits.join(id, Notices())
 
     def changes(self, since: Optional[int] = None) -> Iterator[ApprovalChange]:
         """What happens to the approvals that the caller may read, for ever.
@@ -221,9 +249,19 @@ class ApprovalsClient:
         """Takes the vote back from the delegate."""
         return self._approval(Call.delete(_path(id, "delegate")))
 
-    def cancel(self, id: str, reason: Optional[str] = None) -> Approval:
-        """Withdraws the request."""
-        return self._change(id, "cancel", reason=reason)
+    def cancel(
+        self, id: str, reason: Optional[str] = None, *, withdrawn: bool = False
+    ) -> Approval:
+        """Cancels the request.
+
+        A program that cancels its own request because it stops waiting passes
+        `withdrawn`. The decision then has the reason code `withdrawn`.
+        """
+        body = {} if reason is None else {"reason": reason}
+        call = Call.post(_path(id, "cancel"), body)
+        if withdrawn:
+            call = call._replace(reason_code="withdrawn")
+        return self._approval(call)
 
     def revoke(self, id: str, reason: str) -> Approval:
         """Revokes an approval: it opens no gate and cannot be redeemed."""
@@ -275,6 +313,7 @@ class ApprovalsClient:
     ) -> Approval:
         """Takes the decision for this run alone.
 
+        A rejection is returned, so guard an action with `start` instead.
         A second call fails with the code `already-collected`, unless both
         calls have the same key. A collection by this process's gate and the
         first call after it count as one.
@@ -388,6 +427,16 @@ class ApprovalsClient:
         call = Call.get("/api/approvals/statistics", **query)
         answer: Dict[str, Any] = read(self._exchange.send(call))
         return answer
+
+    def _start_loop(
+        self, id: str, key: Optional[str], timeout: Optional[float] = None
+    ) -> StartLoop:
+        """Without a key, the loop only checks, and uses up nothing."""
+        path = _path(id)
+        attempt = functools.partial(check, self._exchange, path)
+        if key is not None:
+            attempt = functools.partial(start_now, self._exchange, path, key)
+        return StartLoop(self._waits, id, attempt, timeout)
 
     def _approval(self, call: Call) -> Approval:
         return Approval(read(self._exchange.send(call)))

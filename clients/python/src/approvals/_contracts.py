@@ -147,6 +147,9 @@ class Decision(JsonObject):
     cause: str
     by: List[str]
     reason: Optional[str]
+    reason_code: Optional[str]
+    """`frozen` if a hold caused the rejection, or `withdrawn` if the waiting
+    program cancelled its own request. None before server 0.6.0."""
     inputs: Optional[Dict[str, Any]]
     at: datetime.datetime
     superseded_by: Optional[str]
@@ -197,6 +200,8 @@ class Revocation(JsonObject):
 
     by: str
     reason: Optional[str]
+    reason_code: Optional[str]
+    """`withdrawn` if the waiting program revoked its own approval."""
     at: datetime.datetime
 
 
@@ -264,7 +269,7 @@ class Approval(JsonObject):
     revoked: Optional[Revocation]
     """None unless the approval was revoked. `status` stays `approved`."""
     collected_at: Optional[str]
-    """When the requester collected the approval to start the action."""
+    """When the requester used the approval to start the action."""
     restored_at: Optional[str]
     """When an incomplete restore may have lost its use or revocation."""
     fixed_inputs: Optional[Dict[str, Any]]

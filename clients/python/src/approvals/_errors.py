@@ -61,6 +61,9 @@ class ApprovalsException(NotApproved):
     # True if no attempt of the call connected.
     _nothing_was_sent = False
 
+    # Set if a proxy responded with a redirect or with its own page.
+    _status_of_proxy: Optional[int] = None
+
     def __init__(
         self,
         message: str,
@@ -94,6 +97,11 @@ class ApprovalsException(NotApproved):
             or self.code == ErrorCodes.IN_FLIGHT
             or self._is_within_token_grace
         )
+
+    @property
+    def _is_delay(self) -> bool:
+        """Whether `start` says "not yet". A proxy's 408 has no code."""
+        return self.status == 408 and bool(self.problem.get("code"))
 
 
 def no_response(

@@ -29,31 +29,26 @@ from typing import (
 
 from ._async_client import AsyncApprovalsClient
 from ._calls import Backoff
-from ._check import describe_hold
 from ._client import ApprovalsClient
 from ._contracts import Approval, CreateApproval, Preview
 from ._errors import ApprovalsException, ErrorCodes, no_response
+from ._handover import handover
 from ._json import hash_of
 from ._keys import OWN_CALL, Key, Keys
+from ._notices import report_outage
+from ._older_servers import WITHDRAWAL_REASON, is_withdrawn
 from ._rejected import Rejected
+from ._results import is_unfinished, report
 from ._signals import withdrawn_on_signal
 from ._signatures import AskArguments, takes
+from ._start_loop import StartLoop
 from ._starters import RunStarters
-from ._use import is_unfinished, report, use_and_offer
 
 F = TypeVar("F", bound=Callable[..., Any])
-
-# A step that runs again takes this for no answer. It is the text of the other
-# clients too.
-_ENDED = "The program that asked has ended."
 
 # An upgrade of the service should fail no job. Who has typed a wrong address
 # hears of it long before.
 _PATIENCE = 600.0
-_SILENCE = 10.0
-
-# An approved action should survive a restart, but not start much later.
-_CHECK_PATIENCE = 30.0
 
 _LONGEST_TITLE = 200
 
@@ -178,6 +173,20 @@ class Gate:
                     await asyncio.shield(self._calls.run(question.withdraw))
                 raise
 
+    def start(self, id: str, *, timeout: Optional[float] = None) -> Approval:
+        """Waits until the action may start, and uses up the approval.
+
+        Call this immediately before the action. Raises NotApproved for every
+        reason not to proceed. See `ApprovalsClient.start`.
+        """
+        return self.client.start(id, timeout=timeout)
+
+    async def start_async(
+        self, id: str, *, timeout: Optional[float] = None
+    ) -> Approval:
+        """`start` for asyncio."""
+        return await self._calls.start(id, timeout=timeout)
+
     def check(self, id: str) -> Approval:
         """Returns the approval if the server says that it holds now.
 
@@ -265,11 +274,8 @@ class Gate:
             time.sleep(question.pause())
         if asked.decision is None:
             question.announce(asked, is_alone=True)
-            with _ignoring_expiry():
-                self.client.wait_for_decision(asked.id)
-        while (approval := question.check(asked.id)) is None:
-            time.sleep(question.pause())
-        return approval
+        with question.starting(asked) as loop:
+            return loop.run()
 
     async def _decide_async(self, question: "_Question") -> Approval:
         run = self._calls.run
@@ -277,11 +283,8 @@ class Gate:
             await asyncio.sleep(question.pause())
         if asked.decision is None:
             question.announce(asked)
-            with _ignoring_expiry():
-                await self._calls.wait_for_decision(asked.id)
-        while (approval := await run(question.check, asked.id)) is None:
-            await asyncio.sleep(question.pause())
-        return approval
+        with question.starting(asked) as loop:
+            return await loop.run_async(run)
 
     def _question(
         self, request: CreateApproval, step: Any, key: Optional[str]
@@ -289,22 +292,6 @@ class Gate:
         body = request.to_json()
         made = Key(key) if key is not None else _keys.take(step, body)
         return _Question(self.client, body, made, self._starters)
-
-
-class _Outage:
-    """Says that the service does not answer: once, and not per question."""
-
-    def __init__(self) -> None:
-        self._said_at = -_SILENCE
-
-    def warn(self, failure: ApprovalsException) -> None:
-        now = time.monotonic()
-        if now - self._said_at >= _SILENCE:
-            self._said_at = now
-            _log.warning("%s Trying again.", failure)
-
-
-_outage = _Outage()
 
 
 class _Question:
@@ -320,11 +307,10 @@ class _Question:
         self._client, self._body, self._key = client, body, key
         self._starters = starters
         self._name = key.name
-        self._collector = uuid.uuid4().hex
+        self._run_key = uuid.uuid4().hex if key.collects else None
         self._id: Optional[str] = None
         self._may_have_sent = False
         self._is_told = False
-        self._has_reported_freeze = False
         self._failing_since: Optional[float] = None
         self._backoff = Backoff(1, 10)
         self._retry_after: Optional[float] = None
@@ -339,7 +325,7 @@ class _Question:
 
     @contextlib.contextmanager
     def again_if_used(self) -> Iterator[None]:
-        """Another process with the same key can collect the approval first."""
+        """Another process with the same key can use the approval first."""
         try:
             yield
         except ApprovalsException as failure:
@@ -359,46 +345,34 @@ class _Question:
         """None when the service does not answer now, but may do so later."""
         self._id = None
         while True:
-            approval = self._try(self._create, _PATIENCE)
+            approval = self._try_to_create()
             if approval is None:
                 return None
-            decision = approval.decision
-            if decision is None or decision.reason != _ENDED:
+            if not is_withdrawn(approval):
                 self._id = approval.id
                 return approval
             # The same step asked before, and withdrew its question when it
             # was stopped. That is no answer for this one.
             self._name += "+"
 
-    def check(self, id: str) -> Optional[Approval]:
-        """Checks or uses the approval. None during an outage or a freeze."""
-        check = functools.partial(self._client.check, id)
-        if self._key.collects:
-            check = functools.partial(
-                use_and_offer, self._client, id, self._collector
-            )
+    @contextlib.contextmanager
+    def starting(self, asked: Approval) -> Iterator[StartLoop]:
+        """Provides the loop for the request, and records how it ends."""
+        loop = self._client._start_loop(asked.id, self._run_key)
+        loop.begin_with(asked)
         try:
-            approval = self._try(check, _CHECK_PATIENCE)
+            yield loop
         except Rejected:
             self._is_told = True
             raise
-        except ApprovalsException as failure:
-            if failure.code != ErrorCodes.FROZEN:
-                raise
-            if not self._has_reported_freeze:
-                _log.warning("%s", failure)
-            self._has_reported_freeze = True
-            self._failing_since = None
-            return None
-        self._is_told = approval is not None
-        return approval
+        self._is_told = True
+        if self._run_key is not None:
+            handover.offer(asked.id, self._run_key)
 
     def announce(self, approval: Approval, is_alone: bool = False) -> None:
         text = f"Waiting for {self._client.url}/approvals/{approval.id}"
         if approval.starters is not None:
             text = f"{approval.starters.summary}\n{text}"
-        if approval.hold is not None:
-            text += f"\nOn hold {describe_hold(approval.hold)}"
         _log.info(text)
         # A program that says nothing seems to hang. Where there are logs, it
         # is said there, and thousands of questions are not said one by one.
@@ -413,7 +387,7 @@ class _Question:
         with contextlib.suppress(ApprovalsException):
             if self._id is None:
                 self._id = self._create().id
-            self._client.cancel(self._id, _ENDED)
+            self._client.cancel(self._id, WITHDRAWAL_REASON, withdrawn=True)
 
     def _create(self) -> Approval:
         create = functools.partial(
@@ -421,12 +395,10 @@ class _Question:
         )
         return self._starters.create(self._body, self._name, create)
 
-    def _try(
-        self, call: Callable[[], Approval], patience: float
-    ) -> Optional[Approval]:
+    def _try_to_create(self) -> Optional[Approval]:
         started = time.monotonic()
         try:
-            approval = call()
+            approval = self._create()
         except ApprovalsException as failure:
             if not failure._nothing_was_sent:
                 self._may_have_sent = True
@@ -434,13 +406,11 @@ class _Question:
                 failure = no_response(self._client.url, failure.__cause__)
             if self._failing_since is None:
                 self._failing_since = started
-            if failure.code == ErrorCodes.RATE_LIMITED:
-                patience = _PATIENCE
-            has_time = time.monotonic() - self._failing_since < patience
+            has_time = time.monotonic() - self._failing_since < _PATIENCE
             if not failure.may_pass or not has_time:
                 raise failure
             self._retry_after = failure.retry_after
-            _outage.warn(failure)
+            report_outage(failure)
             return None
         self._may_have_sent = True
         self._failing_since = None
@@ -507,16 +477,6 @@ def _is_same(argument: object, value: object) -> bool:
 def _mismatch(message: str) -> ApprovalsException:
     problem = {"code": ErrorCodes.CONTEXT_MISMATCH}
     return ApprovalsException(message, 409, problem)
-
-
-@contextlib.contextmanager
-def _ignoring_expiry() -> Iterator[None]:
-    """A wait reports a revocation as expiry. The check distinguishes them."""
-    try:
-        yield
-    except ApprovalsException as failure:
-        if failure.code != ErrorCodes.EXPIRED:
-            raise
 
 
 @contextlib.contextmanager

@@ -1,16 +1,17 @@
-"""Lets a program call `collect` for an approval that its gate has collected.
+"""Lets a program start or collect an approval that its gate has used.
 
 Programs written for version 0.3.0 call `gate.ask` and then `collect`. Both
-calls are the same use, so the first `collect` repeats the gate's key. That
-key is random and never leaves the process.
+calls are the same use, so the first `collect` or `start` repeats the gate's
+key. That key is random and never leaves the process.
 """
 
+import contextlib
 import os
 import threading
 import uuid
-from typing import Dict, Optional
+from typing import Dict, Iterator, Optional
 
-# Forgetting an approval is safe, because its `collect` then fails.
+# Forgetting an approval is safe, because its next use then fails.
 _MOST_APPROVALS = 10_000
 
 
@@ -45,6 +46,23 @@ class Handover:
                 return key
             offer.taken_by = key
             return offer.collector
+
+    @contextlib.contextmanager
+    def lend(self, id: str, key: Optional[str]) -> Iterator[str]:
+        """Like `key_for`, but a failed call without a key can be repeated."""
+        own = key or uuid.uuid4().hex
+        try:
+            yield self.key_for(id, own)
+        except BaseException:
+            if key is None:
+                self._give_back(id, own)
+            raise
+
+    def _give_back(self, id: str, key: str) -> None:
+        with self._lock:
+            offer = self._offers.get(id)
+            if offer is not None and offer.taken_by == key:
+                offer.taken_by = None
 
 
 handover = Handover()

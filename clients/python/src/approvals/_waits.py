@@ -6,16 +6,20 @@ and not the WebSocket of the service, because it says the same, passes every
 proxy, and needs nothing but the standard library.
 """
 
+import asyncio
 import concurrent.futures
+import contextlib
 import threading
 import time
 from concurrent.futures import Future
-from typing import Any, Dict, Iterable, Iterator, List, Optional, Union
+from typing import Any, Dict, Iterable, Iterator, List, Optional, Set, Union
 
 from ._calls import Backoff, Call, Exchange, read
 from ._contracts import Approval, ApprovalChange
 from ._errors import ApprovalsException, ErrorCodes
+from ._http import Answer
 from ._not_approved import StillPending
+from ._notices import Notices
 
 # The service holds a request for a decision for at most 60 seconds, and one
 # for changes for 25. Many proxies end both after 60.
@@ -39,6 +43,8 @@ _IDLE_TIME = 30.0
 _READERS = 8
 _MAX_LONG_POLLS = 4
 
+_HOLD_EVENTS = frozenset(["held", "hold-changed"])
+
 
 def changes(
     exchange: Exchange, since: Optional[int]
@@ -53,7 +59,7 @@ def changes(
         wait = 0 if since is None else _CHANGES_WAIT
         call = Call.get("/embed/changes", since=since or 0, wait=wait)
         try:
-            answer = read(exchange.once(call, wait + _GRACE))
+            answer = read(exchange.once(call, wait + _GRACE).body)
         except ApprovalsException as failure:
             if not failure.may_pass:
                 raise
@@ -77,6 +83,12 @@ def changes(
         time.sleep(_PAUSE)
 
 
+class _Decision(Future[Approval]):
+    def __init__(self, notices: Notices) -> None:
+        super().__init__()
+        self.notices = notices
+
+
 class Waits:
     """All waits of one client."""
 
@@ -88,21 +100,24 @@ class Waits:
         """Begins anew in a process that was forked: its threads are gone."""
         self._gate = threading.Lock()
         self._polls = threading.BoundedSemaphore(_MAX_LONG_POLLS)
-        self._waiting: Dict[str, List["Future[Approval]"]] = {}
+        self._waiting: Dict[str, List[_Decision]] = {}
+        self._held: Set[str] = set()
         self._due: Dict[str, None] = {}
         self._readers = 0
         self._is_following = False
         self._is_in_step = False
         self._idle_since = 0.0
 
-    def wait(self, id: str, timeout: Optional[float]) -> Approval:
+    def wait(
+        self, id: str, timeout: Optional[float], notices: Notices
+    ) -> Approval:
         """Raises TimeoutError when the seconds are over before."""
         if self._polls.acquire(blocking=False):
             try:
-                return self._poll(id, timeout)
+                return self._poll(id, timeout, notices)
             finally:
                 self._polls.release()
-        decision = self.join(id)
+        decision = self.join(id, notices)
         try:
             return decision.result(timeout)
         except concurrent.futures.TimeoutError:
@@ -113,9 +128,19 @@ class Waits:
             decision.cancel()
             raise
 
-    def join(self, id: str) -> "Future[Approval]":
+    async def wait_async(
+        self, id: str, timeout: Optional[float], notices: Notices
+    ) -> Approval:
+        decision = asyncio.wrap_future(self.join(id, notices))
+        try:
+            return await asyncio.wait_for(decision, timeout)
+        except asyncio.TimeoutError:
+            # asyncio has its own TimeoutError before Python 3.11.
+            raise _too_late(id) from None
+
+    def join(self, id: str, notices: Notices) -> "Future[Approval]":
         """Waits with the others. Cancelling the future ends only the wait."""
-        decision: "Future[Approval]" = Future()
+        decision = _Decision(notices)
         with self._gate:
             self._waiting.setdefault(id, []).append(decision)
             # Until the changes are followed a decision could be missed, so
@@ -130,8 +155,11 @@ class Waits:
         decision.add_done_callback(lambda _: self._leave(id, decision))
         return decision
 
-    def _poll(self, id: str, timeout: Optional[float]) -> Approval:
+    def _poll(
+        self, id: str, timeout: Optional[float], notices: Notices
+    ) -> Approval:
         end = None if timeout is None else time.monotonic() + timeout
+        version = None
         backoff = Backoff()
         while True:
             wait = _DECISION_WAIT
@@ -143,26 +171,38 @@ class Waits:
             started = time.monotonic()
             asked = None
             try:
-                decided = self._decision(id, wait)
-                if decided is not None:
-                    return decided
+                answer = self._decision(id, wait)
+                if answer.body:
+                    return Approval(read(answer.body))
                 # An early answer comes from a node that is shutting down.
                 if time.monotonic() - started >= wait * 0.9 and wait:
+                    if answer.headers.get("ETag") != version:
+                        version = answer.headers.get("ETag")
+                        self._report_hold(id, [notices])
                     backoff.reset()
                     continue
             except ApprovalsException as failure:
                 if not _keeps_waiting(failure):
                     raise
+                _report_freeze(failure, [notices])
                 asked = failure.retry_after
             delay = backoff.next(asked)
             if end is not None:
                 delay = max(0.0, min(delay, end - time.monotonic()))
             time.sleep(delay)
 
-    def _decision(self, id: str, wait: int) -> Optional[Approval]:
+    def _decision(self, id: str, wait: int) -> Answer:
+        """The body is empty while the request is pending."""
         call = Call.get(f"/api/approvals/{id}/decision", wait=wait)
-        body = self._exchange.once(call, wait + _GRACE)
-        return Approval(read(body)) if body else None
+        return self._exchange.once(call, wait + _GRACE)
+
+    def _report_hold(self, id: str, waiting: Iterable[Notices]) -> None:
+        """A failure is ignored, because the wait does not depend on this."""
+        with contextlib.suppress(ApprovalsException):
+            call = Call.get(f"/api/approvals/{id}")
+            approval = Approval(read(self._exchange.once(call, _GRACE).body))
+            for notices in waiting:
+                notices.report_hold(approval)
 
     def _follow(self) -> None:
         backoff = Backoff()
@@ -195,7 +235,12 @@ class Waits:
         for change in told:
             if change.is_reset:
                 self._read(self._waiting)
-            elif change.id in self._waiting and "decided" in change.events:
+            elif change.id is None or change.id not in self._waiting:
+                continue
+            elif "decided" in change.events:
+                self._read([change.id])
+            elif _HOLD_EVENTS.intersection(change.events):
+                self._held.add(change.id)
                 self._read([change.id])
 
     def _has_ended(self) -> bool:
@@ -205,7 +250,7 @@ class Waits:
         self._is_following = self._is_in_step = False
         return True
 
-    def _leave(self, id: str, decision: "Future[Approval]") -> None:
+    def _leave(self, id: str, decision: _Decision) -> None:
         with self._gate:
             others = self._waiting.get(id, [])
             if decision in others:
@@ -233,13 +278,20 @@ class Waits:
                     return
                 id = next(iter(self._due))
                 del self._due[id]
+                is_held = id in self._held
+                self._held.discard(id)
                 if id not in self._waiting:
                     continue
+                waiting = [one.notices for one in self._waiting[id]]
             try:
-                decided: Any = self._decision(id, 0)
+                if is_held:
+                    self._report_hold(id, waiting)
+                body = self._decision(id, 0).body
+                decided: Any = Approval(read(body)) if body else None
                 backoff.reset()
             except ApprovalsException as failure:
                 if _keeps_waiting(failure):
+                    _report_freeze(failure, waiting)
                     with self._gate:
                         self._due[id] = None
                     time.sleep(backoff.next(failure.retry_after))
@@ -266,6 +318,14 @@ class Waits:
 
 def _keeps_waiting(failure: ApprovalsException) -> bool:
     return failure.may_pass or failure.code == ErrorCodes.FROZEN
+
+
+def _report_freeze(
+    failure: ApprovalsException, waiting: Iterable[Notices]
+) -> None:
+    if failure.code == ErrorCodes.FROZEN:
+        for notices in waiting:
+            notices.report_delay(failure)
 
 
 def _too_late(id: str) -> TimeoutError:

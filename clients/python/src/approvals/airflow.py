@@ -87,6 +87,9 @@ else:
 
 _PATIENT = 20
 
+_FINAL = (ErrorCodes.REVOKED, ErrorCodes.ERASED)
+_USED_UP = (ErrorCodes.ALREADY_COLLECTED, ErrorCodes.EXPIRED)
+
 
 class ApprovalOperator(BaseOperator):
     """Asks, waits in the triggerer, and runs `python_callable` if approved.
@@ -126,7 +129,7 @@ class ApprovalOperator(BaseOperator):
         approval = self._ask(context)
         if approval.decision is not None:
             return self.decided(context, {"id": approval.id})
-        self._defer(approval)
+        self._defer(approval.id)
 
     def decided(self, context: Any, event: Mapping[str, Any]) -> Any:
         """Goes on where the trigger has ended."""
@@ -134,24 +137,24 @@ class ApprovalOperator(BaseOperator):
             raise AirflowException(event["error"])
         client = _client(self.conn_id)
         try:
-            _collect(client, event["id"])
-            approval = client.check(event["id"])
+            approval = _start(client, event["id"])
         except Rejected as rejection:
             # Ends the task without another try, which would ask again.
             raise AirflowFailException(str(rejection)) from rejection
         except ApprovalsException as failure:
-            if failure.code == ErrorCodes.REVOKED:
+            if failure.code in _FINAL:
                 raise AirflowFailException(str(failure)) from failure
-            if failure.code == ErrorCodes.FROZEN:
+            if failure.may_pass:
+                # The triggerer waits for the lift or for the server.
                 self.log.info("%s", failure)
-                self._defer(client.get(event["id"]))
-            if failure.status not in (409, 410):
+                self._defer(event["id"])
+            if failure.code not in _USED_UP:
                 raise
             # An earlier try has this decision, or the approval has expired.
             # Airflow 3.0 can begin a try here, with what the one before it
             # was told. Even if the next question is decided at once it goes
             # through the triggerer, so that this cannot turn in a circle.
-            self._defer(self._ask(context))
+            self._defer(self._ask(context).id)
         if self.python_callable is None:
             return dict(approval)
         return self.python_callable(approval)
@@ -176,7 +179,7 @@ class ApprovalOperator(BaseOperator):
                 body, "airflow-" + key, until_collected=True
             )
         except ApprovalsException as failure:
-            if failure.code == "revoked":
+            if failure.code in _FINAL:
                 # A retry would ask again.
                 raise AirflowFailException(str(failure)) from failure
             raise
@@ -191,8 +194,8 @@ class ApprovalOperator(BaseOperator):
             body["waitsForMs"] = min(limit, body.get("waitsForMs") or limit)
         return body
 
-    def _defer(self, approval: Approval) -> NoReturn:
-        trigger = ApprovalTrigger(approval.id, self.conn_id)
+    def _defer(self, id: str) -> NoReturn:
+        trigger = ApprovalTrigger(id, self.conn_id)
         # Airflow 3 does not apply `execution_timeout` to a deferred task. This
         # timeout applies even if the service or the triggerer is unavailable.
         timeout = self.execution_timeout
@@ -245,21 +248,24 @@ class ApprovalTrigger(BaseTrigger):
         client = await sync_to_async(_client)(self.conn_id)
         reason = "The Airflow task stopped waiting."
         try:
-            await asyncio.to_thread(client.cancel, self.id, reason)
+            await asyncio.to_thread(
+                client.cancel, self.id, reason, withdrawn=True
+            )
         except ApprovalsException as failure:
             # 409 means that the request is already decided.
             if failure.status != 409:
                 raise
 
 
-def _collect(client: ApprovalsClient, id: str) -> None:
-    """Reserves the decision for this try."""
+def _start(client: ApprovalsClient, id: str) -> Approval:
+    """Reserves the decision for this try, without holding the worker."""
     try:
+        return client.start(id, timeout=0)
+    except Rejected:
+        # A refused start does not release the key, so the next try would find
+        # the same rejection.
         client.collect(id)
-    except ApprovalsException as failure:
-        # The check that follows distinguishes expiry from revocation.
-        if failure.code != ErrorCodes.EXPIRED:
-            raise
+        raise
 
 
 def _state(ti: Any) -> Any:

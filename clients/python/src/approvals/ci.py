@@ -9,7 +9,6 @@ import hashlib
 import json
 from typing import Any, Dict, List, Mapping, Optional, Sequence, Tuple
 
-from . import _use
 from ._client import ApprovalsClient
 from ._contracts import Approval, CreateApproval
 from ._errors import ApprovalsException, ErrorCodes
@@ -135,12 +134,13 @@ def create(
 
 
 def use(client: ApprovalsClient, id: str, run: str) -> Approval:
-    """Collects and checks an approval immediately before its action.
+    """Uses an approval immediately before its action, without waiting.
 
+    This is `ApprovalsClient.start` with `timeout=0`, and `run` is its key.
     Raises NotApproved if the action must not run, such as when a call with
     another `run` has used the approval.
     """
-    return _use.use(client, id, run)
+    return client.start(id, run, timeout=0)
 
 
 def _routes_alike(

@@ -1,40 +1,14 @@
-"""Uses an approval for one action, and reports how the action ended."""
+"""Reports how an approved action ended."""
 
 import inspect
 import logging
 from typing import Optional
 
 from ._client import ApprovalsClient
-from ._contracts import Approval, ResultOutcome
+from ._contracts import ResultOutcome
 from ._errors import ApprovalsException, ErrorCodes
-from ._handover import handover
 
 _log = logging.getLogger("approvals")
-
-
-def use(client: ApprovalsClient, id: str, collector: str) -> Approval:
-    """Collects an approval, and returns it if it still holds afterward.
-
-    The first check keeps a rejection from being collected, which would let a
-    restart ask again. Calls with the same `collector` count as one use.
-    """
-    client.check(id)
-    try:
-        client.collect(id, collector)
-    except ApprovalsException as failure:
-        # The check reports a lapse. Servers before 0.1.0 cannot collect.
-        if failure.code != ErrorCodes.EXPIRED and failure.status != 404:
-            raise
-    return client.check(id)
-
-
-def use_and_offer(
-    client: ApprovalsClient, id: str, collector: str
-) -> Approval:
-    """Like `use`, but this process can still call `collect` once."""
-    approval = use(client, id, collector)
-    handover.offer(id, collector)
-    return approval
 
 
 def is_unfinished(result: object) -> bool:

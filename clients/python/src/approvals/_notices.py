@@ -1,0 +1,66 @@
+"""Says why a call waits. Without a log handler, Python prints the warnings."""
+
+import logging
+import time
+from typing import Set
+
+from ._contracts import Approval, Hold
+from ._errors import ApprovalsException
+
+_SILENCE = 10.0
+
+_log = logging.getLogger("approvals")
+
+
+class _Throttle:
+    """Thousands of calls often wait for the same reason."""
+
+    def __init__(self) -> None:
+        self._topic = ""
+        self._said_at = -_SILENCE
+
+    def warn(self, topic: str, text: str) -> None:
+        now = time.monotonic()
+        if topic == self._topic and now - self._said_at < _SILENCE:
+            return
+        self._topic = topic
+        self._said_at = now
+        _log.warning("%s", text)
+
+
+_outages = _Throttle()
+_reasons = _Throttle()
+
+
+class Notices:
+    """Reports each reason for the wait of one call once."""
+
+    def __init__(self) -> None:
+        self._said: Set[str] = set()
+
+    def report_delay(self, delay: ApprovalsException) -> None:
+        """Reports a response with which the server delays the action."""
+        self._say(delay.code, str(delay))
+
+    def report_hold(self, pending: Approval) -> None:
+        """Reports the hold of a pending request, if it has one."""
+        if pending.hold is not None:
+            text = f"On hold {describe_hold(pending.hold)}"
+            self._say(text, text)
+
+    def _say(self, topic: str, text: str) -> None:
+        if topic not in self._said:
+            self._said.add(topic)
+            _reasons.warn(text, text)
+
+
+def report_outage(failure: ApprovalsException) -> None:
+    _outages.warn("outage", f"{failure} Trying again.")
+
+
+def describe_hold(hold: Hold) -> str:
+    """Completes "on hold"."""
+    text = "for a freeze" if hold.kind == "freeze" else "for its start time"
+    if hold.until:
+        text += f" until {hold['until']}"
+    return f"{text}: {hold.reason}" if hold.reason else text

@@ -1,0 +1,43 @@
+"""One call of `start`, which uses up the approval if the action may run."""
+
+import functools
+
+from ._calls import Call, Exchange, read
+from ._check import check, refusal_of
+from ._contracts import Approval
+from ._errors import ApprovalsException, ErrorCodes
+from ._older_servers import collect_and_check, lacks_route
+
+# `check` raises the same exceptions for these refusals.
+_SHARED_WITH_CHECK = (
+    ErrorCodes.NOT_APPROVED,
+    ErrorCodes.EXPIRED,
+    ErrorCodes.REVOKED,
+)
+
+
+def start_now(exchange: Exchange, path: str, key: str) -> Approval:
+    """Returns the approval at `path`, or raises NotApproved without waiting.
+
+    Calls with the same key are one use.
+    """
+    try:
+        answer = exchange.request(Call.post(path + "/start", None, key))
+    except ApprovalsException as failure:
+        if lacks_route(failure):
+            check_again = functools.partial(check, exchange, path)
+            return collect_and_check(exchange, path, key, check_again)
+        if failure._status_of_proxy is not None:
+            status = failure._status_of_proxy
+            raise ApprovalsException(str(failure), status) from None
+        if failure.code in _SHARED_WITH_CHECK and failure.approval:
+            raise refusal_of(failure.approval) from None
+        raise
+    is_confirmed = answer.headers.get("Approval-Status") == "approved"
+    if answer.status != 200 or not is_confirmed:
+        raise ApprovalsException(
+            "The response lacks the header Approval-Status: approved. "
+            "A proxy may have sent or changed it.",
+            answer.status,
+        )
+    return Approval(read(answer.body))
