@@ -13,11 +13,12 @@ import threading
 import time
 import urllib.error
 import urllib.parse
+import uuid
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 # In a checkout the package need not be installed.
 sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../clients/python/src"))
-from approvals import ApprovalsException, CreateApproval, ErrorCodes, NotApproved, ci, gate
+from approvals import ApprovalsException, CreateApproval, NotApproved, ci, gate
 from approvals.webhooks import call, download
 
 ORGANIZATION = os.environ["AZURE_URL"].rstrip("/") + "/"
@@ -27,6 +28,8 @@ LONGEST = 47 * 60 * 60
 PAUSES = (1, 2, 5, 10, 30, 60, 120, 180, 180)
 APPROVERS = [name for name in os.environ.get("APPROVERS", "").split(",") if name]
 SENDS_FACTS = ci.parse_facts_switch(os.environ.get("APPROVAL_FACTS", ""))
+# Azure can repeat the call of a check. With one key for this process, both calls get the same result.
+RUN_KEY = uuid.uuid4().hex
 approvals = gate.client
 waiting = set()
 is_ending = threading.Event()
@@ -34,15 +37,26 @@ is_ending = threading.Event()
 
 def withdraw(id, reason="The Azure Pipelines check handler stopped."):
     try:
-        approvals.cancel(id, reason)
+        cancel_or_revoke(id, reason)
     except ApprovalsException as error:
-        # It may have been decided at this moment. The others are to be withdrawn all the same.
+        # The other requests must still be withdrawn.
         print("Could not cancel %s: %s" % (id, error), flush=True)
+
+
+def cancel_or_revoke(id: str, reason: str) -> None:
+    """A check that waits for the end of a freeze can already have its approval. Only a revocation ends that wait."""
+    try:
+        approvals.cancel(id, reason, withdrawn=True)
+    except ApprovalsException as error:
+        approval = error.approval
+        if approval is None or approval.status != "approved" or approval.collected_at:
+            raise
+        approvals.revoke(id, reason)
 
 
 def complete(check):
     try:
-        why = ci.use(approvals, decide(check), key_of(check)).reason
+        why = start(check).reason
         result = "succeeded"
     except NotApproved as refusal:
         why = refusal.reason
@@ -125,8 +139,8 @@ def key_of(check: dict) -> str:
     return "azure-" + "-".join(check.get(name, "") for name in ("PlanId", "JobId", "TaskInstanceId", "StageAttempt"))
 
 
-def decide(check):
-    """Creates the request, waits until it is no longer pending, and returns its ID."""
+def start(check):
+    """Creates the request, and returns the approval when the stage may start."""
     started_by = check.get("StartedBy", "")
     context = {"plan": check["PlanId"], "job": check["JobId"], **check["Context"]}
     request = CreateApproval(
@@ -142,16 +156,13 @@ def decide(check):
     if is_ending.is_set():
         withdraw(id)
     try:
-        approvals.wait_for_decision(id, check["Ends"] - time.time())
-    except TimeoutError:
-        withdraw(id, "No decision was made within the Azure Pipelines time limit.")
+        return approvals.start(id, RUN_KEY, timeout=check["Ends"] - time.time())
     except ApprovalsException as error:
-        # The wait reports a revocation as expiry. The check distinguishes them.
-        if error.code != ErrorCodes.EXPIRED:
-            raise
+        if error.may_pass:
+            withdraw(id, "The stage could not start within the Azure Pipelines time limit.")
+        raise
     finally:
         waiting.discard(id)
-    return id
 
 
 class Handler(BaseHTTPRequestHandler):

@@ -12,6 +12,7 @@ import os
 import sys
 import time
 import urllib.parse
+import uuid
 from typing import Any, Dict, Iterator, Optional
 
 # In a checkout the package need not be installed.
@@ -37,6 +38,8 @@ try:
 except ValueError as error:
     sys.exit(str(error))
 LONGEST_COMMENT = 255
+# If GitLab fails to start a job, a later poll of this process can use the approval again.
+RUN_KEY = uuid.uuid4().hex
 approvals = gate.client
 
 
@@ -85,15 +88,13 @@ def ask(project, job, key):
 
 def answer(project: str, job: Dict[str, Any], deployment: Optional[int]) -> None:
     try:
-        # GitLab starts a job only once, so a later poll may use the approval again if the start failed.
-        key = "gitlab-%s-%d" % (project, job["id"])
-        approval = ask(project, job, key)
+        approval = ask(project, job, "gitlab-%s-%d" % (project, job["id"]))
         if approval.decision is None:
             return
         if deployment is not None:
             review(project, deployment, "approved", gate.check(approval.id).reason, approval)
-        # GitLab does not start a job because its deployment was approved. The review took time, so the approval is checked again.
-        ci.use(approvals, approval.id, key)
+        # GitLab does not start a job because its deployment was approved. Waiting here would delay the other jobs.
+        approvals.start(approval.id, RUN_KEY, timeout=0)
         gitlab(project, "jobs/%d/play" % job["id"], {})
         print("started: %s of %s" % (job["name"], project), flush=True)
     except NotApproved as refusal:
@@ -105,7 +106,9 @@ def answer(project: str, job: Dict[str, Any], deployment: Optional[int]) -> None
 
 
 def is_final(refusal: NotApproved) -> bool:
-    return isinstance(refusal, Rejected) or isinstance(refusal, ApprovalsException) and refusal.code == ErrorCodes.REVOKED
+    if isinstance(refusal, ApprovalsException):
+        return refusal.code in (ErrorCodes.REVOKED, ErrorCodes.ERASED)
+    return isinstance(refusal, Rejected)
 
 
 def review(project: str, deployment: int, status: str, reason: str, approval: Optional[Approval]) -> None:

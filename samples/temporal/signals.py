@@ -73,6 +73,9 @@ def argument_of(approval: Approval) -> Dict[str, Any]:
     status = approval.effective_status
     argument = {"id": approval.id, "effectiveStatus": status}
     # Workflows that know only the three outcomes must stop too.
+    if status == "revoked" and approval.revoked is None:
+        # An erased approval counts as revoked, but nobody has revoked it.
+        return {**argument, "outcome": "cancelled", "reason": "The approval is not valid anymore.", "by": []}
     if status == "revoked":
         return {**argument, "outcome": "cancelled", "reason": approval.revoked.reason, "by": [approval.revoked.by]}
     if status == "expired":
