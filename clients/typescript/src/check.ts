@@ -14,7 +14,7 @@ export async function check(exchange: Exchange, path: string, signal: AbortSigna
     case "cancelled":
       throw new Rejected(approval);
     case "revoked":
-      throw unusable(approval, revocationOf(approval), 410, "revoked");
+      throw revokedError(approval);
     case "expired":
       throw unusable(approval, "has expired", 410, "expired");
     case "pending":
@@ -22,6 +22,10 @@ export async function check(exchange: Exchange, path: string, signal: AbortSigna
     default:
       throw unusable(approval, `is ${String(approval.effectiveStatus)}`, 409, "not-approved");
   }
+}
+
+export function revokedError(approval: Approval): ApprovalsError {
+  return unusable(approval, revocationOf(approval), 410, "revoked");
 }
 
 /** Completes "on hold". */

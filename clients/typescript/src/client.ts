@@ -8,10 +8,24 @@ import { changesPauseMs, changesSince, DecisionWaits } from "./decision-waits.js
 import { ApprovalsError } from "./errors.js";
 import { type ApprovalsClientOptions, Exchange, newKey } from "./exchange.js";
 import { keyFor } from "./handover.js";
+import { withdrawalReason } from "./older-servers.js";
+import { checkedId, pathOf } from "./paths.js";
 import type { KeySet } from "./receipt.js";
+import { StartLoop } from "./start-loop.js";
 import { Backoff, pause } from "./timing.js";
 
 const longestKey = 255;
+
+/** The members that only this package's gate and adapters use. */
+export const startLoop = Symbol("startLoop");
+export const withdraw = Symbol("withdraw");
+
+export interface StartOptions {
+  /** Identifies the run, so that it can repeat the call. Absent: a random key. Never pass the key of `create` or a job ID. */
+  idempotencyKey?: string | undefined;
+  /** Ends the wait. The request stays open. */
+  signal?: AbortSignal | undefined;
+}
 
 /**
  * Calls an approval service. Every method throws an `ApprovalsError` when the service refuses, or does not answer in any attempt. Every change carries an
@@ -20,12 +34,14 @@ const longestKey = 255;
  * Create one client for each service and keep it, because all its waits share their connections.
  */
 export class ApprovalsClient {
+  readonly [startLoop]: StartLoop;
   private readonly exchange: Exchange;
   private readonly waits: DecisionWaits;
 
   constructor(options: ApprovalsClientOptions = {}) {
     this.exchange = new Exchange(options);
     this.waits = new DecisionWaits(this.exchange, options.maxLongPolls);
+    this[startLoop] = new StartLoop(this.exchange, this.waits);
   }
 
   /** The root of the service. */
@@ -43,14 +59,27 @@ export class ApprovalsClient {
     return this.send(request, idempotencyKey, false, signal);
   }
 
-  /** Like `create`, but the key creates a new request after `collect` has taken the decision of the previous one. */
+  /** Like `create`, but the key creates a new request after `start` or `collect` has used the previous one. */
   createUntilCollected(request: CreateApproval, idempotencyKey: string, signal?: AbortSignal): Promise<Approval> {
     return this.send(request, idempotencyKey, true, signal);
   }
 
   /**
-   * Takes a decision for one run. A second call fails with the code `already-collected`, unless both calls have the same key.
-   * A collection by this process's gate and the first call after it count as one.
+   * Waits until the action may start, records the start, and returns the approval. Call this immediately before the action.
+   * The wait continues during freezes and outages, and its reason is printed to standard error.
+   *
+   * A second start fails with the code `already-collected`, unless both have the same key. A start by this process's gate and the first
+   * `start` or `collect` after it count as one.
+   *
+   * @throws NotApproved for every reason not to proceed. Its subclass `Rejected` covers a rejection, cancellation or timeout.
+   */
+  async start(id: string, { idempotencyKey = newKey(), signal }: StartOptions = {}): Promise<Approval> {
+    return this[startLoop].run(id, keyFor(id, checked(idempotencyKey)), signal);
+  }
+
+  /**
+   * Takes a decision for one run. This call also returns a rejection, so use `start` to guard an action.
+   * Keys work as they do for `start`.
    */
   async collect(id: string, idempotencyKey: string = newKey(), signal?: AbortSignal): Promise<Approval> {
     const key = keyFor(id, checked(idempotencyKey));
@@ -111,6 +140,12 @@ export class ApprovalsClient {
   /** Withdraws the request. */
   cancel(id: string, reason?: string): Promise<Approval> {
     return this.change("POST", id, "/cancel", { reason });
+  }
+
+  /** Cancels a request because the process that waits for it is exiting. */
+  [withdraw](id: string): Promise<Approval> {
+    const body = canonical({ reason: withdrawalReason });
+    return this.exchange.repeat({ method: "POST", path: pathOf(id, "/cancel"), body, key: newKey(), reasonCode: "withdrawn" });
   }
 
   /** Revokes an approval, so that it opens no gate and cannot be redeemed. Tokens and receipts that were already issued remain valid. */
@@ -253,11 +288,3 @@ function checked(key: string): string {
   if (/^[!-~]{1,255}$/.test(key)) return key;
   throw new TypeError("The idempotency key must be 1 to 255 visible ASCII characters.");
 }
-
-/** The id becomes part of an address, so it must not lead elsewhere. */
-function checkedId(id: string): string {
-  if (/^[\w-]+$/.test(id)) return id;
-  throw new TypeError(`"${id}" is not a valid request ID.`);
-}
-
-const pathOf = (id: string, rest = "") => `/api/approvals/${checkedId(id)}${rest}`;

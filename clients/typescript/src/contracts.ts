@@ -113,12 +113,17 @@ export interface CreateApproval {
   callback?: string | undefined;
 }
 
+/** The part of a reason that programs can rely on. */
+export type ReasonCode = "frozen" | "withdrawn" | (string & {});
+
 export interface Decision {
   outcome: Exclude<ApprovalStatus, "pending">;
   /** `timeout` is a rejection that nobody made. */
   cause: "votes" | "timeout" | "auto" | "cancel" | "override" | "unreachable" | "allowance" | "superseded" | (string & {});
   by: Principal[];
   reason: string | null;
+  /** `frozen`: rejected because of a hold. `withdrawn`: cancelled by the client that waited. Servers before 0.6.0 omit it. */
+  reasonCode?: ReasonCode | null;
   /** What the deciding voter filled in. */
   inputs: Record<string, unknown> | null;
   at: string;
@@ -191,7 +196,7 @@ export interface Approval {
   version: number;
   /** The version at which the open stage opened. */
   revision: number;
-  /** The decision, which never changes. Call `gate.check` before acting. */
+  /** The decision, which never changes. Call `start` before acting. */
   status: ApprovalStatus;
   /** What held when the server responded. Servers before 0.3.0 omit it. */
   effectiveStatus?: EffectiveStatus;
@@ -219,7 +224,7 @@ export interface Approval {
   decision: Decision | null;
   /** Until when an approval counts; null: for ever. */
   validUntil: string | null;
-  /** When the requester collected the approval to start the action. Servers before 0.4.0 omit it. */
+  /** When the requester started the action. Servers before 0.4.0 omit it. */
   collectedAt?: string | null;
   /** When an incomplete restore may have lost the use or revocation of this approval. Omitted if there was none. */
   restoredAt?: string;
@@ -231,7 +236,7 @@ export interface Approval {
   startHold?: Hold;
   notBefore?: string | null;
   /** Present only if the approval was revoked. `status` stays `approved`. */
-  revoked?: { by: Principal; reason: string | null; at: string };
+  revoked?: { by: Principal; reason: string | null; reasonCode?: ReasonCode; at: string };
   /** null until the requester calls `reportResult`. Servers before 0.3.0 omit it. */
   result?: ReportedResult | null;
   /** null: the policy offers none. */

@@ -1,12 +1,17 @@
 import type { Approval } from "./contracts.js";
 import { ApprovalsError } from "./errors.js";
 import type { Exchange } from "./exchange.js";
+import { FreezeWatch } from "./freeze-watch.js";
+import { pathOf } from "./paths.js";
 import { Backoff, pause, within } from "./timing.js";
 
 /** The service holds a long poll open for so long. Some proxies end a call after a minute. */
 const pollSeconds = 30;
 
 const graceMs = 10_000;
+
+/** The events after which a shared wait reads its approval. */
+const wakingEvents = ["decided", "held", "hold-changed"];
 
 /**
  * Waits for decisions. The first waits have a long poll each, because it is answered with the decision itself. All further ones share one, because
@@ -36,12 +41,15 @@ export class DecisionWaits {
 
   private async poll(id: string, signal: AbortSignal | undefined): Promise<Approval> {
     const backoff = new Backoff();
+    const watch = new FreezeWatch(this.exchange, id, signal);
+    const path = pathOf(id, `/decision?wait=${pollSeconds}`);
     while (true) {
       const start = Date.now();
       let retryAfterMs: number | null = null;
       try {
-        const decided = await this.exchange.once<Approval>({ path: `/api/approvals/${id}/decision?wait=${pollSeconds}`, signal, limitMs: pollSeconds * 1_000 + graceMs });
-        if (decided) return decided;
+        const { body, headers } = await this.exchange.once<Approval>({ path, signal, limitMs: pollSeconds * 1_000 + graceMs });
+        if (body) return body;
+        await watch.onPending(headers);
         // An early answer comes from a node that is shutting down. Another one takes the next call.
         if (Date.now() - start >= pollSeconds * 900) {
           backoff.reset();
@@ -49,6 +57,7 @@ export class DecisionWaits {
         }
       } catch (failure) {
         if (!(failure instanceof ApprovalsError) || !keepsWaiting(failure)) throw failure;
+        watch.onFailure(failure);
         retryAfterMs = failure.retryAfterMs;
       }
       await pause(backoff.next(retryAfterMs), signal);
@@ -71,7 +80,7 @@ interface Changes {
 export function changesSince(exchange: Exchange, since: number | undefined, signal?: AbortSignal): Promise<Changes> {
   const wait = since === undefined ? 0 : 25;
   const answer = exchange.once<Changes>({ path: `/embed/changes?since=${since ?? 0}&wait=${wait}`, signal, limitMs: wait * 1_000 + graceMs });
-  return answer.then((changes) => changes ?? Promise.reject(new ApprovalsError("The server returned an empty response instead of changes.")));
+  return answer.then(({ body }) => body ?? Promise.reject(new ApprovalsError("The server returned an empty response instead of changes.")));
 }
 
 /** Joins the changes of this time in one answer, because a busy service would otherwise answer every poll at once. */
@@ -97,17 +106,20 @@ class SharedWaits {
 
   async run(id: string, signal: AbortSignal | undefined): Promise<Approval> {
     const backoff = new Backoff();
+    const watch = new FreezeWatch(this.exchange, id, signal);
     const waiter = new Waiter();
     this.join(id, waiter);
     try {
       while (true) {
         await waiter.changed(signal);
         try {
-          const decided = await this.exchange.inTurn<Approval>({ path: `/api/approvals/${id}/decision`, signal });
-          if (decided) return decided;
+          const { body, headers } = await this.exchange.inTurn<Approval>({ path: pathOf(id, "/decision"), signal });
+          if (body) return body;
+          await watch.onPending(headers);
           backoff.reset();
         } catch (failure) {
           if (!(failure instanceof ApprovalsError) || !keepsWaiting(failure)) throw failure;
+          watch.onFailure(failure);
           waiter.wake();
           await pause(backoff.next(failure.retryAfterMs), signal);
         }
@@ -145,7 +157,7 @@ class SharedWaits {
         if (signal.aborted) return;
         backoff.reset();
         if (changes.reset || this.position === undefined) this.wakeAll();
-        else for (const { id, types } of changes.moved) if (types.includes("decided")) this.waiters.get(id)?.forEach((waiter) => waiter.wake());
+        else this.wakeMoved(changes);
         this.position = changes.cursor ?? changes.position;
       } catch (failure) {
         if (signal.aborted) return;
@@ -154,6 +166,12 @@ class SharedWaits {
         delay = backoff.next(failure instanceof ApprovalsError ? failure.retryAfterMs : null);
       }
       await pause(delay, signal).catch(() => undefined);
+    }
+  }
+
+  private wakeMoved({ moved }: Changes): void {
+    for (const { id, types } of moved) {
+      if (types.some((type) => wakingEvents.includes(type))) this.waiters.get(id)?.forEach((waiter) => waiter.wake());
     }
   }
 

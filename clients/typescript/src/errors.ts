@@ -59,6 +59,13 @@ export class ConnectionSetupError extends ApprovalsError {
   }
 }
 
+/** Something other than the server responded, such as a sign-in or maintenance page. */
+export class ProxyError extends ApprovalsError {
+  constructor(url: string) {
+    super(`A proxy responded instead of the server at ${url}; the outcome is unknown.`);
+  }
+}
+
 /** A token source supplied no token, or the server refused its token. The call had no effect. */
 export class TokenError extends ApprovalsError {
   private readonly isWithinGrace: boolean;

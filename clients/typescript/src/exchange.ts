@@ -1,9 +1,10 @@
 import { certificateError, ignoredProxyError, isFailureToConnect, tooLargeError } from "./connection-errors.js";
 import type { Problem } from "./contracts.js";
-import { ApprovalsError, TokenError } from "./errors.js";
+import { ApprovalsError, ProxyError, TokenError } from "./errors.js";
 import { environment } from "./step.js";
 import { Backoff, pause, Slots, within } from "./timing.js";
 import { sourceFromEnvironment, type TokenSource } from "./tokens.js";
+import { version } from "./version.js";
 
 /** Where the service is, and how the client repeats and waits. */
 export interface ApprovalsClientOptions {
@@ -14,7 +15,7 @@ export interface ApprovalsClientOptions {
    * Absent: the first of `APPROVALS_TOKEN`, `APPROVALS_TOKEN_FILE` and `APPROVALS_OIDC_AUDIENCE`.
    */
   token?: string | (() => string | Promise<string>) | undefined;
-  /** The most attempts of one call, the first one included; 5 by default. Waiting for a decision ignores it. */
+  /** The most attempts of one call, the first one included; 5 by default. Waiting for a decision or a start ignores it. */
   maxAttempts?: number | undefined;
   /** A call fails at once when the service asks for a longer delay than this; a minute by default. */
   maxRetryAfterMs?: number | undefined;
@@ -31,9 +32,19 @@ export interface Call {
   /** JSON. */
   body?: string;
   key?: string | undefined;
+  /** Why the client cancels its request. */
+  reasonCode?: "withdrawn";
   signal?: AbortSignal | undefined;
   /** How long the answer may take. */
   limitMs?: number;
+}
+
+/** A successful response. */
+export interface Reply<T> {
+  status: number;
+  headers: Headers;
+  /** The JSON, or the text of a receipt; null if the response is empty. */
+  body: T | null;
 }
 
 /** As many connections as the .NET client opens. `fetch` alone would open one for each of a thousand questions. */
@@ -48,6 +59,9 @@ const signatureLength = 86;
 /** Sends requests. Every failure is an `ApprovalsError`, but for an aborted signal. */
 export class Exchange {
   readonly url: string;
+  readonly maxAttempts: number;
+  /** Whether the server itself has responded, so that the URL is right. */
+  hasResponded = false;
   private readonly options: ApprovalsClientOptions;
   private readonly slots = new Slots(connections);
   /** The calls for which no attempt has connected yet. */
@@ -57,6 +71,7 @@ export class Exchange {
 
   constructor(options: ApprovalsClientOptions) {
     this.options = options;
+    this.maxAttempts = options.maxAttempts ?? 5;
     this.url = (options.url ?? environment("APPROVALS_URL") ?? "http://localhost:8080").replace(/\/+$/, "");
     if (!/^https?:\/\//i.test(this.url)) throw new TypeError(`"${this.url}" is not a valid http or https URL.`);
   }
@@ -68,9 +83,9 @@ export class Exchange {
     const backoff = new Backoff();
     for (let attempt = 1; ; attempt++) {
       try {
-        return (await this.inTurn<T>(call)) as T;
+        return (await this.inTurn<T>(call)).body as T;
       } catch (failure) {
-        if (!(failure instanceof ApprovalsError) || !failure.canRetry || attempt >= (this.options.maxAttempts ?? 5)) throw failure;
+        if (!(failure instanceof ApprovalsError) || !failure.canRetry || attempt >= this.maxAttempts) throw failure;
         if ((failure.retryAfterMs ?? 0) > (this.options.maxRetryAfterMs ?? 60_000)) throw failure;
         await pause(backoff.next(failure.retryAfterMs), call.signal);
       }
@@ -78,12 +93,12 @@ export class Exchange {
   }
 
   /** Sends the call once, when one of the connections is free. */
-  inTurn<T>(call: Call): Promise<T | null> {
+  inTurn<T>(call: Call): Promise<Reply<T>> {
     return this.slots.run(() => this.once<T>(call));
   }
 
-  /** Sends the call once, at once, as a call that is held open for long has to be. Returns the JSON of the answer, or the text of a receipt; null for an empty answer. */
-  async once<T>(call: Call): Promise<T | null> {
+  /** Sends the call once and immediately, as a long poll requires. */
+  async once<T>(call: Call): Promise<Reply<T>> {
     const token = await this.token();
     let [answer, text] = await this.attempt(call, token);
     if (answer.status === 401) {
@@ -91,18 +106,22 @@ export class Exchange {
       const newer = await this.token();
       if (newer !== token) [answer, text] = await this.attempt(call, newer);
     }
-    const type = answer.headers.get("Content-Type") ?? "";
+    const { status, headers } = answer;
+    const type = headers.get("Content-Type") ?? "";
     if (answer.ok) {
-      if (!text) return null;
-      if (type.startsWith("application/jose")) return text as T;
-      const json = parse(text);
-      if (json) return json as T;
+      if (!text) return { status, headers, body: null };
+      const body = type.startsWith("application/jose") ? text : parse(text);
+      if (body) {
+        this.hasResponded = true;
+        return { status, headers, body: body as T };
+      }
     }
     const root = this.movedTo(answer, call);
     if (root) throw new ApprovalsError(`The server redirected to ${root}. Use that URL instead.`, answer.status);
     // A proxy that wants somebody to sign in, or to know about maintenance, answers with its page, or leads there. Browsers hide where to.
-    if (answer.status < 400) throw new ApprovalsError(`A proxy responded instead of the server at ${this.url}; the outcome is unknown.`);
+    if (answer.status < 400) throw new ProxyError(this.url);
     const failure = refusal(answer, type.includes("json") ? (parse(text) as Problem | null) : null);
+    if (failure.problem?.code) this.hasResponded = true;
     const source = this.tokenSource();
     throw source && answer.status === 401 ? new TokenError(failure.message, failure.problem, source.recordFault()) : failure;
   }
@@ -150,6 +169,11 @@ export class Exchange {
     if (token) headers["Authorization"] = `Bearer ${token}`;
     if (call.key) headers["Idempotency-Key"] = call.key;
     if (call.body !== undefined) headers["Content-Type"] = "application/json";
+    // A browser fails a cross-origin call that has a header which the server has not allowed.
+    if (!isBrowser()) {
+      headers["User-Agent"] = `approvals-typescript/${version}`;
+      if (call.reasonCode) headers["Approval-Reason-Code"] = call.reasonCode;
+    }
     const { fetch = globalThis.fetch } = this.options;
     // Redirects are not followed, because the token would be lost on the way, and the service would call a valid one absent.
     return fetch(this.url + call.path, { method: call.method ?? "GET", headers, body: call.body ?? null, redirect: "manual", signal });
@@ -181,6 +205,11 @@ export class Exchange {
 /** A random key. `crypto.randomUUID` is absent in pages that came over http. */
 export function newKey(): string {
   return Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
+}
+
+/** Deno and Bun also report a version of Node.js. */
+function isBrowser(): boolean {
+  return typeof process !== "object" || !process.versions?.node;
 }
 
 /** `fetch` says only "fetch failed", and hides the reason below it. */

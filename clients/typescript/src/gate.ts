@@ -1,13 +1,15 @@
 import { canonical, contextHash, isRecord, plain } from "./canonical-json.js";
 import { describeHold } from "./check.js";
-import { ApprovalsClient } from "./client.js";
+import { ApprovalsClient, startLoop, type StartOptions, withdraw } from "./client.js";
 import type { Approval, CreateApproval, Preview } from "./contracts.js";
 import { ApprovalsError, Rejected } from "./errors.js";
 import { type ApprovalsClientOptions, newKey } from "./exchange.js";
 import { withdrawnAtExit } from "./exit.js";
+import { offer } from "./handover.js";
+import { isUncodedWithdrawal } from "./older-servers.js";
+import { runAndReport } from "./report.js";
 import { RunStarters } from "./starters.js";
 import { Counts, isNamedByEnvironment, keyOf, stepOfEnvironment } from "./step.js";
-import { afterFreeze, runAndReport, useAndOffer } from "./use.js";
 
 /** The fields of a request, and how to ask. */
 export interface AskOptions extends Omit<CreateApproval, "title"> {
@@ -25,9 +27,6 @@ export interface AskOptions extends Omit<CreateApproval, "title"> {
   /** Gets the request while people decide. Absent: its link and `starters.summary` are printed on standard error. */
   onAsked?: ((approval: Approval) => void) | undefined;
 }
-
-/** The reason of a withdrawal, by which the next start knows it. The other clients have the same. */
-const ended = "The program that asked has ended.";
 
 /** Because a second gate must not go on under the approval of the first, we count for the whole process. */
 const counts = new Counts();
@@ -98,7 +97,16 @@ export class Gate {
   }
 
   /**
-   * Returns the approval if the server says that it holds now. Call this immediately before an action that does not directly follow `ask`.
+   * Waits until the action of an existing request may start, and records the start. See `ApprovalsClient.start`.
+   *
+   * @throws NotApproved for every reason not to proceed.
+   */
+  start(id: string, options?: StartOptions): Promise<Approval> {
+    return this.client.start(id, options);
+  }
+
+  /**
+   * Returns the approval if the server says that it holds now. Unlike `start`, this call does not wait or use up the approval.
    *
    * @throws NotApproved if the approval is pending, rejected, cancelled, expired or revoked, or if the server cannot be reached.
    */
@@ -139,25 +147,28 @@ export class Gate {
 
   private async decide(asking: Asking): Promise<Approval> {
     const { signal, onAsked } = asking;
+    const loop = this.client[startLoop];
     while (true) {
       delete asking.asked;
       const asked = await this.create(asking, signal);
       asking.asked = asked;
-      if (asked.decision?.reason === ended) {
+      if (asked.decision?.reasonCode === "withdrawn" || isUncodedWithdrawal(asked)) {
         // The same step asked before, and withdrew its question when it was stopped. That is no answer for this one.
         asking.key += "+";
         continue;
       }
       if (asked.status === "pending") {
         onAsked(asked);
-        await this.client.waitForDecision(asked.id, signal).catch(ignoreExpiry);
+        await loop.untilDecided(asked.id, signal);
       }
-      // The check keeps a rejection from being collected, which would let a restart ask again.
-      const approval = await afterFreeze(() => this.check(asked.id, signal), signal);
+      if (!asking.collects) return loop.repeat(() => this.check(asked.id, signal), signal);
       try {
-        return asking.collects ? await useAndOffer(this.client, asked.id, signal) : approval;
+        const runKey = newKey();
+        const approval = await loop.run(asked.id, runKey, signal);
+        offer(asked.id, runKey);
+        return approval;
       } catch (failure) {
-        // Another process with the same key has collected the approval first.
+        // Another process with the same key has used the approval first.
         if (!(failure instanceof ApprovalsError) || failure.code !== "already-collected" || !asking.isReusable) throw failure;
       }
     }
@@ -169,16 +180,16 @@ export class Gate {
   }
 
   private decideOrWithdraw(asking: Asking, isExplicit: boolean): Promise<Approval> {
-    const withdraw = async () => {
+    const cancel = async () => {
       // The key finds the request even if its response never arrived.
       const { id, status } = asking.asked ?? (await this.create(asking));
-      if (status === "pending") await this.client.cancel(id, ended).catch(ignoreDecided);
+      if (status === "pending") await this.client[withdraw](id).catch(ignoreDecided);
     };
-    return withdrawnAtExit({ withdraw, forcesExit: isExplicit }, async () => {
+    return withdrawnAtExit({ withdraw: cancel, forcesExit: isExplicit }, async () => {
       try {
         return await this.decide(asking);
       } catch (failure) {
-        if (isExplicit && asking.signal?.aborted) await withdraw();
+        if (isExplicit && asking.signal?.aborted) await cancel();
         throw failure;
       }
     });
@@ -201,11 +212,6 @@ function requireApproved(approval: Approval, context: Record<string, unknown>, n
     if (value === null || !Object.hasOwn(named, name) || canonical(named[name]) === canonical(value)) continue;
     throw mismatch(`The approvers chose ${canonical(value)} for ${name}, but the call has ${canonical(named[name])}.`);
   }
-}
-
-/** A wait reports a revocation as expiry. The check that follows distinguishes them. */
-function ignoreExpiry(failure: unknown): void {
-  if (!(failure instanceof ApprovalsError) || failure.code !== "expired") throw failure;
 }
 
 function ignoreDecided(failure: unknown): void {

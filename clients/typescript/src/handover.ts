@@ -1,12 +1,12 @@
-// Programs written for version 0.3.0 call `gate.ask` and then `collect`. Both calls are the same use, so the first `collect` repeats
-// the gate's key. That key is random and never leaves the process.
+// A program may call `gate.ask` and then `start` or `collect`. Both calls are the same use, so the first later call repeats the
+// gate's key. That key is random and never leaves the process.
 
-/** Forgetting an approval is safe, because its `collect` then fails. */
+/** Forgetting an approval is safe, because the later call then fails. */
 const mostApprovals = 10_000;
 
 const offers = new Map<string, { collector: string; takenBy?: string }>();
 
-/** Remembers the key with which a gate has collected an approval. */
+/** Remembers the key with which a gate has started an approval. */
 export function offer(id: string, collector: string): void {
   offers.set(id, { collector });
   const [oldest] = offers.keys();

@@ -1,4 +1,4 @@
-export { ApprovalsClient } from "./client.js";
+export { ApprovalsClient, type StartOptions } from "./client.js";
 export type * from "./contracts.js";
 export { ApprovalsError, NotApproved, Rejected } from "./errors.js";
 export type { ApprovalsClientOptions } from "./exchange.js";

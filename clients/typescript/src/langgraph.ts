@@ -1,9 +1,10 @@
 import { Command, INTERRUPT, type Interrupt } from "@langchain/langgraph";
 import { isRecord } from "./canonical-json.js";
 import type { CreateApproval } from "./contracts.js";
+import { newKey } from "./exchange.js";
 import { checkEarlierApprovals, recordApprovals } from "./langgraph-approvals.js";
 import { checkBeforeRun, checkInterruptedRun } from "./langgraph-breakpoints.js";
-import { aboutCall, confirm, decide, type Decision, type RunOptions, together } from "./run-options.js";
+import { aboutCall, decide, type Decision, type RunOptions, startAll, together, whenAllowed } from "./run-options.js";
 
 export type { Decision, RunOptions, ToolCall } from "./run-options.js";
 
@@ -44,7 +45,7 @@ export async function runApproved<G extends Graph>(
     await checkBeforeRun(graph, config);
     // Because `next` is empty while a node waits at its second interrupt, we look at the tasks.
     const { tasks } = await graph.getState(config);
-    if (tasks.length > 0) await checkEarlierApprovals(graph, config, asking);
+    if (tasks.length > 0) await whenAllowed(asking, () => checkEarlierApprovals(graph, config, asking));
     let state = await graph.invoke(tasks.length > 0 ? null : input, config);
     while (true) {
       const open = isRecord(state) && (state[INTERRUPT] as Interrupt[] | undefined);
@@ -66,11 +67,14 @@ export async function runApproved<G extends Graph>(
   }
 }
 
-/** Checks every approval that the resumed nodes depend on, and returns the value of each interrupt by its ID. */
+/** Checks the earlier approvals, starts the new approvals, and returns the value of each interrupt by its ID. */
 async function resumeValues(graph: Graph, config: object, answers: [string, Answer][], options: RunOptions): Promise<object> {
-  await checkEarlierApprovals(graph, config, options);
-  const confirmed = await together(answers, options.signal, async ([interruptId, { form, decisions }], signal) => {
-    return { interruptId, form, decisions: await confirm(decisions, { ...options, signal }) };
+  const runKey = newKey();
+  const confirmed = await whenAllowed(options, async () => {
+    await checkEarlierApprovals(graph, config, options);
+    return together(answers, options.signal, async ([interruptId, { form, decisions }], signal) => {
+      return { interruptId, form, decisions: await startAll(decisions, runKey, { ...options, signal }) };
+    });
   });
   for (const { interruptId, form, decisions } of confirmed) {
     const ids = decisions.filter(({ approved }) => approved).map(({ id }) => id);

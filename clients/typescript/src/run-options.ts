@@ -1,9 +1,9 @@
+import { startLoop } from "./client.js";
 import type { Approval, CreateApproval, EffectiveStatus } from "./contracts.js";
 import { ApprovalsError, type NotApproved, reasonOf, Rejected } from "./errors.js";
 import { newKey } from "./exchange.js";
 import { type AskOptions, collectsLater, type Gate, gate as usualGate } from "./gate.js";
 import { keyOf } from "./step.js";
-import { afterFreeze, use } from "./use.js";
 
 /** A call that a model wants to make. */
 export interface ToolCall {
@@ -27,7 +27,7 @@ export interface Decision {
   reason: string;
   /** The values that the question asked for. */
   inputs: Record<string, unknown> | null;
-  /** The ID of the approval. Empty if the approval was revoked while no process was waiting for it. */
+  /** The ID of the approval. Empty if the approval was erased, or revoked while no process was waiting for it. */
   id: string;
 }
 
@@ -43,20 +43,31 @@ export function decide(name: readonly string[], request: CreateApproval, options
   return decisionOf(gateOf(options).ask(title, asking));
 }
 
-/** Collects the approvals among these decisions, and checks them again, because one can lapse while the others are pending. */
+/** Starts the approvals among these decisions. An approval that has expired or was revoked in the meantime becomes a denial. */
 export function confirm(decisions: readonly Decision[], options: RunOptions): Promise<Decision[]> {
-  const uses = decisions.map((decision) => ({ decision, collector: newKey() }));
-  const useAll = () => together(uses, options.signal, async ({ decision, collector }, signal) =>
-    decision.approved ? decisionOf(use(gateOf(options).client, decision.id, signal, collector)) : decision);
-  // A freeze of one approval repeats every check, because the others can lapse during the freeze.
-  return afterFreeze(useAll, options.signal);
+  const runKey = newKey();
+  return whenAllowed(options, () => startAll(decisions, runKey, options));
+}
+
+/** Repeats the whole step after each wait for a freeze or for the server. */
+export function whenAllowed<R>(options: RunOptions, step: () => Promise<R>): Promise<R> {
+  return gateOf(options).client[startLoop].repeat(step, options.signal);
+}
+
+/** One attempt of `confirm`, for use in `whenAllowed`. */
+export function startAll(decisions: readonly Decision[], runKey: string, options: RunOptions): Promise<Decision[]> {
+  const loop = gateOf(options).client[startLoop];
+  return together(decisions, options.signal, async (decision, signal) => {
+    if (!decision.approved) return decision;
+    return decisionOf(loop.attempt(decision.id, runKey, signal));
+  });
 }
 
 export function gateOf(options: RunOptions): Gate {
   return options.gate ?? usualGate;
 }
 
-/** The run continues after a denial. Any other failure, such as an unreachable server, is thrown. */
+/** The run continues after a denial. Any other failure, such as an invalid API key, is thrown. */
 async function decisionOf(checked: Promise<Approval>): Promise<Decision> {
   try {
     const approval = await checked;
@@ -65,6 +76,7 @@ async function decisionOf(checked: Promise<Approval>): Promise<Decision> {
     if (failure instanceof Rejected) return denial(failure, failure.approval.status === "cancelled" ? "cancelled" : "rejected");
     if (!(failure instanceof ApprovalsError)) throw failure;
     if (failure.code === "expired" || failure.code === "revoked") return denial(failure, failure.code);
+    if (failure.code === "erased") return denial(failure, "revoked");
     throw failure;
   }
 }

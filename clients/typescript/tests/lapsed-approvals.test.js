@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Annotation, interrupt, MemorySaver, START, StateGraph } from "@langchain/langgraph";
-import { Gate, NotApproved } from "approvals-client";
+import { Gate } from "approvals-client";
 import { runApproved } from "approvals-client/langgraph";
 import { frameworks } from "./frameworks.js";
 import { approver } from "./service.js";
@@ -36,35 +36,42 @@ for (const [framework, run] of Object.entries(frameworks)) {
 }
 
 for (const framework of ["ai-sdk", "openai-agents"]) {
-  /** Runs one approved call until the server becomes unreachable at the last check. Returns the options to resume with. */
-  async function failAtCheck(ids) {
+  /** Runs one approved call, and aborts it when the server is unreachable at its start. Returns the options to resume with. */
+  async function abortAtStart(ids) {
     let saved = null;
     let isDown = false;
     const save = (text) => {
       saved = text;
       isDown = ids.length > 0;
     };
-    const gate = new Gate({ maxAttempts: 1, fetch: (...call) => (isDown ? Promise.reject(new Error("down")) : globalThis.fetch(...call)) });
+    const limit = new AbortController();
+    const fetch = async (...call) => {
+      if (!isDown) return globalThis.fetch(...call);
+      limit.abort();
+      throw new Error("down");
+    };
+    const gate = new Gate({ fetch });
     const onAsked = ({ id }) => {
       ids.push(id);
       void approver.approve(id);
     };
     const options = { approvers, onAsked, state: { load: () => saved, save } };
     let runs = 0;
-    await assert.rejects(frameworks[framework](["first"], () => `${++runs}`, { ...options, gate }), NotApproved);
+    const run = frameworks[framework](["first"], () => `${++runs}`, { ...options, gate, signal: limit.signal });
+    await assert.rejects(run, { name: "AbortError" });
     assert.equal(runs, 0);
     return options;
   }
 
-  test(`${framework}: a run whose check failed continues with the same approval`, async () => {
+  test(`${framework}: a run that was aborted during an outage continues with the same approval`, async () => {
     const ids = [];
-    assert.equal(await frameworks[framework](["first"], () => "done", await failAtCheck(ids)), "done");
+    assert.equal(await frameworks[framework](["first"], () => "done", await abortAtStart(ids)), "done");
     assert.equal(ids.length, 1);
   });
 
   test(`${framework}: a call that was revoked while no process waited is rejected`, async () => {
     const ids = [];
-    const options = await failAtCheck(ids);
+    const options = await abortAtStart(ids);
     await revoke(ids[0]);
     assert.match(await frameworks[framework](["first"], () => "done", options), /^Rejected: .*Wrong customer/);
     assert.equal(ids.length, 1);

@@ -20,6 +20,8 @@ export async function mistakes(decision: Decision): Promise<RunOptions> {
   await gate.preview("Deploy", { polcy: "ops" });
   // @ts-expect-error A misspelled option.
   gate.approved("Deploy", { polcy: "ops" }, () => undefined);
+  // @ts-expect-error A misspelled option.
+  await gate.start(approval.id, { idempotencyKy: "run" });
   // @ts-expect-error A misspelled field.
   console.log(approval.statuss);
   // @ts-expect-error A misspelled status.

@@ -25,15 +25,17 @@ for (const variable of ["BUILD_TAG", "CI_JOB_ID"]) {
   });
 }
 
-for (const [keys, results] of [[",", "collected,already-collected"], ["a,a,b", "collected,collected,already-collected"]]) {
-  test(`In CI, only the process that asked can collect after the gate, and only once: ${keys}`, async (t) => {
-    const program = new Program(t, "collect.js", keys, { CI_JOB_ID: randomUUID() });
-    const [id] = await program.asked(1);
-    await approver.approve(id);
-    assert.equal(await program.ended, 0, program.output);
-    assert.ok(program.output.includes(`Results: ${results}.`), program.output);
-    await assert.rejects(gate.client.collect(id, "a"), { code: "already-collected" });
-  });
+for (const method of ["collect", "start"]) {
+  for (const [keys, results] of [[",", "collected,already-collected"], ["a,a,b", "collected,collected,already-collected"]]) {
+    test(`In CI, only the process that asked can ${method} after the gate, and only once: ${keys}`, async (t) => {
+      const program = new Program(t, "collect.js", keys, { CI_JOB_ID: randomUUID(), METHOD: method });
+      const [id] = await program.asked(1);
+      await approver.approve(id);
+      assert.equal(await program.ended, 0, program.output);
+      assert.ok(program.output.includes(`Results: ${results}.`), program.output);
+      await assert.rejects(gate.client.collect(id, "a"), { code: "already-collected" });
+    });
+  }
 }
 
 test("The user who started a CI run is the initiator, also after a restart by another user", async (t) => {

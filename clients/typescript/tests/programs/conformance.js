@@ -41,8 +41,7 @@ async function singleFile() {
   const approvals = new Approvals(process.env.APPROVALS_URL, process.env.APPROVALS_TOKEN);
   try {
     const { id } = await approvals.create({ title: "deploy" });
-    await approvals.wait(id);
-    await approvals.check(id);
+    await approvals.start(id);
     act("deploy");
   } catch (failure) {
     if (!(failure instanceof Refused)) throw failure;

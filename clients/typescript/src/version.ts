@@ -1,0 +1,2 @@
+/** The version in package.json. The build keeps the two equal. */
+export const version = "0.0.0";
