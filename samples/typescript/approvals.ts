@@ -3,8 +3,7 @@
  *
  *   const approvals = new Approvals("http://localhost:8080", token);
  *   const request = await approvals.create({ title: "Deploy 4711", approvers: ["group:ops"] });
- *   await approvals.wait(request.id);    // as long as it takes, also across restarts of the service
- *   await approvals.check(request.id);   // immediately before the action; throws unless it may run
+ *   await approvals.start(request.id);   // waits, and throws unless the action may start now
  *
  * Without a token, it uses the first of APPROVALS_TOKEN, APPROVALS_TOKEN_FILE and APPROVALS_OIDC_AUDIENCE.
  */
@@ -19,7 +18,11 @@ export interface Approval {
   title: string;
   context: Record<string, unknown> | null;
   contextHash: string;
-  decision: { outcome: string; cause: string; by: string[]; reason: string | null; inputs: Record<string, unknown> | null; at: string } | null;
+  decision: {
+    outcome: string; cause: string; by: string[]; reason: string | null; inputs: Record<string, unknown> | null; at: string;
+    /** "frozen" or "withdrawn". Servers before 0.6.0 omit it. */
+    reasonCode?: string | null;
+  } | null;
   [field: string]: unknown;
 }
 
@@ -40,14 +43,26 @@ export class Refused extends Error {
   status: number;
   code: string;
 
-  constructor(status: number, problem: { detail?: string; code?: string; errors?: Record<string, string[]> }) {
-    super([problem.detail ?? `HTTP ${status}`, ...Object.entries(problem.errors ?? {}).map(([name, texts]) => `${name}: ${texts}`)].join(" "));
+  constructor(status: number, problem: { detail?: string; code?: string; errors?: Record<string, string[]>; approval?: Approval }) {
+    const parts = [problem.detail ?? `HTTP ${status}`, ...Object.entries(problem.errors ?? {}).map(([name, texts]) => `${name}: ${texts}`)];
+    const decision = problem.approval?.decision;
+    if (decision && problem.code === "not-approved") parts.push(`Reason: ${decision.reason ?? decision.cause}`);
+    super(parts.join(" "));
     this.status = status;
     this.code = problem.code ?? `http-${status}`;
   }
 }
 
+const version = "0.6.0";
+
 const pause = (ms: number) => new Promise<void>((done) => setTimeout(done, ms));
+
+/** A 408 without a code is a proxy's timeout. */
+const saysToWait = ({ status, code }: Refused) => code === "frozen" || (status === 408 && code !== "http-408");
+
+function asRefused(error: unknown): Refused {
+  return error instanceof Refused ? error : new Refused(503, { code: "unavailable", detail: `Cannot reach the server: ${error}` });
+}
 
 /** About a minute of retries bridges a late rotation of the token file, or an outage of the token endpoint. */
 const maxTokenFaults = 13;
@@ -90,6 +105,8 @@ export class Approvals {
   private url: string;
   private token: string;
   private renewToken: (() => Promise<string>) | undefined;
+  /** Until the server has responded, the URL may be wrong. */
+  private hasResponded = false;
 
   constructor(url: string, token: string | undefined = environment("APPROVALS_TOKEN") || undefined) {
     this.url = url.replace(/\/+$/, "");
@@ -113,15 +130,27 @@ export class Approvals {
     return this.call("GET", `/${id}`) as Promise<Approval>;
   }
 
-  /** Returns the approval as soon as it is decided. Only `signal` and a refusal end the wait. */
-  async wait(id: string, signal?: AbortSignal): Promise<Approval> {
-    while (true) {
-      const start = Date.now();
-      const decided = await this.call("GET", `/${id}/decision?wait=50`, undefined, undefined, signal, Infinity);
-      if (decided) return decided;
-      // A node that stops answers early; another one takes the next call.
-      if (Date.now() - start < 25_000) await pause(1_000);
-    }
+  /**
+   * Waits until the action may start, records the start, and returns the approval. Throws `Refused` for every reason not to proceed.
+   * A second start fails with the code "already-collected", unless both have the same key. Never pass the key of `create` or a job ID.
+   */
+  start(id: string, key: string = crypto.randomUUID(), signal?: AbortSignal): Promise<Approval> {
+    return this.until(async (isFirst) => {
+      // The first call does not wait, so that the user learns the reason for a wait immediately.
+      const path = `/${id}/start?wait=${isFirst ? 0 : 50}`;
+      try {
+        return await this.call("POST", path, undefined, key, signal, this.hasResponded ? Infinity : 8);
+      } catch (error) {
+        signal?.throwIfAborted();
+        if (error instanceof Refused && error.code === "http-404") return this.startOnOlderServer(id, key, signal);
+        throw asRefused(error);
+      }
+    });
+  }
+
+  /** Returns the approval as soon as it is decided, even if it is rejected. Only `signal` and a refusal end the wait. */
+  wait(id: string, signal?: AbortSignal): Promise<Approval> {
+    return this.until(() => this.call("GET", `/${id}/decision?wait=50`, undefined, undefined, signal, Infinity));
   }
 
   /**
@@ -132,7 +161,7 @@ export class Approvals {
     // Servers of every version report expiry and revocation at the gate.
     const path = `/${id}/gate?pending=200&rejected=200&cancelled=200`;
     const approval = await this.call("GET", path, undefined, undefined, undefined, 4).catch((error: unknown) => {
-      throw error instanceof Refused ? error : new Refused(503, { code: "unavailable", detail: `Cannot reach the server: ${error}` });
+      throw asRefused(error);
     });
     if (approval?.startHold) throw new Refused(409, { code: "frozen", detail: `On hold for a freeze: ${approval.startHold.reason}` });
     const status = approval?.effectiveStatus ?? approval?.status;
@@ -158,11 +187,39 @@ export class Approvals {
     return this.call("POST", `/${id}/result`, report) as Promise<Approval>;
   }
 
+  /** Repeats an attempt until it returns an approval. Waits while the server says so, or is unavailable. */
+  private async until(attempt: (isFirst: boolean) => Promise<Approval | null>): Promise<Approval> {
+    let printed = "";
+    for (let isFirst = true; ; isFirst = false) {
+      try {
+        const approval = await attempt(isFirst);
+        if (approval) return approval;
+      } catch (error) {
+        if (!(error instanceof Refused)) throw error;
+        const isOutage = this.hasResponded && (error.status >= 500 || error.status === 429);
+        if (!isOutage && !saysToWait(error)) throw error;
+        if (error.message !== printed) console.error(error.message);
+        printed = error.message;
+      }
+      await pause(1_000);
+    }
+  }
+
+  /** Servers before 0.6.0 have no `start`. The first check keeps a rejection from being collected. */
+  private async startOnOlderServer(id: string, key: string, signal?: AbortSignal): Promise<Approval> {
+    await this.wait(id, signal);
+    await this.check(id);
+    await this.call("POST", `/${id}/collect`, undefined, key, signal, Infinity);
+    return this.check(id);
+  }
+
   /** Repeats what did not get an answer. Every call may be repeated: it has a key, or the same effect again. */
   private async call(method: string, path: string, body?: object, key?: string, signal?: AbortSignal, attempts = 8): Promise<Approval | null> {
     const headers: Record<string, string> = { Accept: "application/json" };
     if (body) headers["Content-Type"] = "application/json";
     if (key) headers["Idempotency-Key"] = key;
+    // A browser would fail a cross-origin call with this header.
+    if ("process" in globalThis) headers["User-Agent"] = `approvals.ts/${version}`;
     let tokenFaults = 0;
     for (let attempt = 1; ; attempt++) {
       let failure: unknown;
@@ -176,8 +233,14 @@ export class Approvals {
         after = Number(answer.headers.get("Retry-After")) || 0;
         const text = await answer.text();
         const isJson = text.startsWith("{");
+        if (isJson && answer.status < 500) this.hasResponded = true;
         // A proxy may answer with a page, or lead to one, such as to sign in or about maintenance. The service answers with JSON, or with nothing.
-        if (!isJson && (answer.ok ? text : answer.redirected)) throw new Error(`A proxy returned a web page instead of the server's response: ${answer.url}`);
+        const isPage = !isJson && (answer.ok ? text !== "" : answer.redirected);
+        const mayStart = answer.status === 200 && isJson && answer.headers.get("Approval-Status") === "approved";
+        if (path.includes("/start?") && (isPage || answer.ok) && !mayStart) {
+          throw new Refused(answer.status, { code: "proxy-response", detail: `A proxy responded instead of the server: ${answer.url}` });
+        }
+        if (isPage) throw new Error(`A proxy returned a web page instead of the server's response: ${answer.url}`);
         if (answer.ok) return isJson ? (JSON.parse(text) as Approval) : null;
         // A balancer led from http to https. On the way fetch drops the token, and after 302 it sends GET instead of POST.
         const moved = answer.redirected && [401, 405].includes(answer.status) && { detail: `The server redirected to ${answer.url.split("/api/")[0]}. Use that URL instead.` };
@@ -189,9 +252,8 @@ export class Approvals {
       const isFinal = failure instanceof Refused && failure.status < 500 && ![408, 429].includes(failure.status) && failure.code !== "in-flight";
       const isTokenFault = this.renewToken && failure instanceof Refused && failure.status === 401;
       tokenFaults = isTokenFault ? tokenFaults + 1 : 0;
-      // Only a wait has unlimited attempts, and it continues during a freeze.
-      const isHeld = attempts === Infinity && failure instanceof Refused && failure.code === "frozen";
-      if ((isFinal && !isTokenFault && !isHeld) || attempt >= attempts || tokenFaults >= maxTokenFaults) throw failure;
+      if (failure instanceof Refused && saysToWait(failure)) throw failure;
+      if ((isFinal && !isTokenFault) || attempt >= attempts || tokenFaults >= maxTokenFaults) throw failure;
       await pause(Math.max(after * 1_000, Math.min(10_000, 200 * 2 ** attempt) * (0.5 + Math.random() / 2)));
     }
   }

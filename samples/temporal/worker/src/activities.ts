@@ -1,6 +1,9 @@
 import { activityInfo, ApplicationFailure } from "@temporalio/activity";
 import { ApprovalsError, gate, NotApproved } from "approvals-client";
 
+/** Shorter than the activity's timeout. An attempt that outlived its timeout would ship the order beside the next attempt. */
+const longestWaitMs = 30_000;
+
 /** Creates the request and returns its ID. Every retry of the activity finds the same request. */
 export async function requestApproval(order: string): Promise<string> {
   const { workflowExecution, activityId } = activityInfo();
@@ -16,15 +19,15 @@ export async function requestApproval(order: string): Promise<string> {
   return approval.id;
 }
 
-/** The check is in the same activity as the action, because an activity can wait in its queue or be retried long after the signal. */
+/** The start is in the same activity as the action, because an activity can wait in its queue or be retried long after the signal. */
 export async function ship(order: string, approvalId: string): Promise<void> {
-  // A retry of this activity can collect the approval again. Another run, such as one after a reset, cannot.
-  await gate.client.collect(approvalId, `temporal-${activityInfo().workflowExecution!.runId}`).catch(failActivity);
-  await gate.check(approvalId).catch(failActivity);
+  // A retry of this activity can start again. Another run, such as one after a reset, cannot.
+  const idempotencyKey = `temporal-${activityInfo().workflowExecution!.runId}`;
+  await gate.start(approvalId, { idempotencyKey, signal: AbortSignal.timeout(longestWaitMs) }).catch(failActivity);
   console.log(`shipping order ${order}`);
 }
 
-/** Lets Temporal retry during an outage, but not after a refusal. */
+/** Lets Temporal retry during an outage or a freeze, but not after a refusal. */
 function failActivity(failure: unknown): never {
   const isOutage = failure instanceof ApprovalsError && failure.canRetry;
   if (failure instanceof NotApproved && !isOutage) {
