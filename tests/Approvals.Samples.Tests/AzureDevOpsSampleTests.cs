@@ -84,6 +84,38 @@ public sealed class AzureDevOpsSampleTests(LiveService service)
     }
 
     [Fact]
+    public async Task Shutdown_during_a_freeze_fails_the_check_and_revokes_its_approval()
+    {
+        const string Title = "Deploy from Azure during a freeze";
+        // The freeze covers every request, so it needs its own server.
+        var frozen = new LiveService();
+        await frozen.InitializeAsync();
+        try
+        {
+            await using var azure = await FakeEndpoint.StartAsync();
+            string id;
+            await using (await StartAsync(azure.Url, Title, "plan-frozen", ("APPROVALS_URL", frozen.Url)))
+                id = (await frozen.FindAsync(Title)).GetProperty("id").GetString()!;
+            await frozen.DecideAsync(id);
+            var operatorToken = Tokens.Create("root@example.com", ["operator"], []);
+            await frozen.SendAsync(HttpMethod.Post, "/api/freezes", new { reason = "Incident 7" }, operatorToken);
+            await using var sample = await StartAsync(azure.Url, Title, "plan-frozen", ("APPROVALS_URL", frozen.Url));
+            await Eventually.Async(
+                () => sample.Output.Contains("Incident 7", StringComparison.Ordinal), because: "the sample did not say why it waits");
+
+            await sample.TerminateAsync();
+
+            (await azure.NextAsync()).Body.GetProperty("result").GetString().ShouldBe("failed");
+            (await sample.ExitAsync()).ShouldBe(0, sample.Output);
+            (await frozen.GetAsync(id)).GetProperty("effectiveStatus").GetString().ShouldBe("revoked");
+        }
+        finally
+        {
+            await frozen.DisposeAsync();
+        }
+    }
+
+    [Fact]
     public async Task Token_of_Azure_is_not_sent_to_where_a_proxy_leads()
     {
         await using var azure = await FakeProxy.StartAsync(app => app.Run(context =>

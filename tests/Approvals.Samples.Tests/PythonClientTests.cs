@@ -14,12 +14,23 @@ public sealed class PythonClientTests(LiveService service)
     public async Task Tests_of_the_package_pass()
     {
         await service.PutClientAllowancePolicyAsync();
-        await using var tests = Sample.StartIn(
-            Client, service, "python3", ["-m", "unittest", "discover", "--top-level-directory", ".", "--start-directory", "tests"],
-            ("PYTHONPATH", "src"), ("APPROVER_TOKEN", Tokens.Create("ann@example.com", ["approver"], ["ops"])),
-            ("AUDITOR_TOKEN", Tokens.Create("aud@example.com", ["auditor"], [])));
-        (await tests.ExitAsync(within: TimeSpan.FromMinutes(5))).ShouldBe(0, tests.Output);
-        tests.Output.ShouldMatch(@"Ran \d\d+ tests in [\d.]+s\n\nOK\n", "some were skipped");
+        await RunTestsAsync(service, "discover", "--top-level-directory", ".", "--start-directory", "tests");
+    }
+
+    [Fact]
+    [Trait("Tier", "System")]
+    public async Task Start_falls_back_to_collecting_with_server_0_5()
+    {
+        var released = new LiveService { HostAssembly = ReleasedServer.Of("0.5.0") };
+        await released.InitializeAsync();
+        try
+        {
+            await RunTestsAsync(released, "tests.test_start.AnyServer");
+        }
+        finally
+        {
+            await released.DisposeAsync();
+        }
     }
 
     [Fact]
@@ -53,5 +64,16 @@ public sealed class PythonClientTests(LiveService service)
         {
             Directory.Delete(folder, recursive: true);
         }
+    }
+
+    private static async Task RunTestsAsync(LiveService server, params string[] arguments)
+    {
+        await using var tests = Sample.StartIn(
+            Client, server, "python3", ["-m", "unittest", .. arguments],
+            ("PYTHONPATH", "src"), ("APPROVER_TOKEN", Tokens.Create("ann@example.com", ["approver"], ["ops"])),
+            ("AUDITOR_TOKEN", Tokens.Create("aud@example.com", ["auditor"], [])),
+            ("OPERATOR_TOKEN", Tokens.Create("root@example.com", ["operator"], [])));
+        (await tests.ExitAsync(within: TimeSpan.FromMinutes(5))).ShouldBe(0, tests.Output);
+        tests.Output.ShouldMatch(@"Ran \d\d+ tests in [\d.]+s\n\nOK\n", "some were skipped");
     }
 }

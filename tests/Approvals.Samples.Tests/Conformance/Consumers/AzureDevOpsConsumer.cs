@@ -13,6 +13,8 @@ internal sealed class AzureDevOpsConsumer : Consumer
 
     public override bool IsSystemTier => true;
 
+    public override bool WaitsOutOutages => true;
+
     public override async Task<Ending> RunAsync(Trial trial)
     {
         await using var azure = await FakeEndpoint.StartAsync();

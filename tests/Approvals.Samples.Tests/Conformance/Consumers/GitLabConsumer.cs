@@ -9,7 +9,7 @@ internal sealed class GitLabConsumer : Consumer
 
     public override string? WhyNot(Scenario scenario) => scenario switch
     {
-        Scenario.UsedTwice => "GitLab starts a job only once, and a retried job has another ID.",
+        Scenario.UsedTwice or Scenario.UsedThenFrozen => "GitLab starts a job only once, and a retried job has another ID.",
         Scenario.JobCancelledThenApproved => "GitLab does not list a cancelled job as waiting, so the sample never starts it.",
         _ => Exemptions.OfChange(scenario, Exemptions.PlatformRunsCommit),
     };
