@@ -88,21 +88,37 @@ spec:
         command: [sh, -c]
         args:
           - |
+            # Sets body, and answer to the HTTP status and the Approval-Status header.
             call() {
-              printf 'Authorization: %s' "$AUTHORIZATION" | curl -sS --max-time 30 --retry 3 --retry-connrefused -H @- -o /dev/null "$@"
+              body=$(printf 'Authorization: %s' "$AUTHORIZATION" |
+                curl -sS --max-time 70 -H @- -w '\n%{http_code} %header{approval-status}' "$@") || body=000
+              answer=$(printf '%s\n' "$body" | tail -n 1)
             }
-            # Only one pod can collect the approval, so a retried step does not deploy twice.
+            # Only one pod can use the approval, so a retried step does not deploy twice.
             key=$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')
-            code=$(call -X POST -H 'Content-Length: 0' -H "Idempotency-Key: $key" -w '%{http_code}' "$APPROVAL/collect")
-            if [ "$code" != 200 ] && [ "$code" != 410 ]; then
-              echo "Nothing was deployed. The approval was already used or could not be collected (HTTP $code)." >&2
-              exit 1
-            fi
-            # A pod can start long after the wait has ended, so it checks the approval itself.
-            # It reads the header, because a proxy can answer with its own page and status 200.
-            status=$(call -w '%header{approval-status}' "$APPROVAL/gate")
-            if [ "$status" != approved ]; then
-              echo "Nothing was deployed. Approval status: ${status:-unknown}" >&2
-              exit 1
-            fi
+            use() { call -X POST -H 'Content-Length: 0' -H "Idempotency-Key: $key" "$APPROVAL/$1"; }
+            # Servers before 0.6.0 collect and check in two calls.
+            start_on_older_server() {
+              use collect
+              case $answer in 200*) call "$APPROVAL/gate" ;; esac
+              case $answer$body in
+                409*'"code":"frozen"'*) answer=408 ;;
+                200*'"startHold":{'*) answer=408 body='"detail":"A freeze holds the approval."' ;;
+              esac
+            }
+            # A pod can start long after the wait has ended, so it starts the action itself.
+            seconds=0 reported=''
+            while :; do
+              use "start?wait=$seconds"
+              case $answer$body in 404*'"code":'*) ;; 404*) start_on_older_server ;; esac
+              detail=$(printf '%s\n' "$body" | grep -oE '"detail":"([^"\\]|\\.)*' | head -n 1 | cut -c11-)
+              case $answer in
+                # The header is required, because a proxy can answer with its own page and status 200.
+                '200 approved') break ;;
+                000 | 408* | 429* | 5*) [ -z "$detail" ] || [ "$detail" = "$reported" ] || printf '%s\n' "$detail" >&2 ;;
+                *) printf '%s\n' "Nothing was deployed. HTTP ${answer%% *}. $detail" >&2; exit 1 ;;
+              esac
+              seconds=50 reported=$detail
+              sleep 1
+            done
             echo deploying

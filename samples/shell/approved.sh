@@ -28,13 +28,13 @@ url=$server/api/approvals
 https=https:${url#http:}
 title=${1:?usage: $0 TITLE COMMAND [ARGUMENT ...]}
 shift
-collector=$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')
-key=${APPROVAL_KEY:-${APPROVAL_RUN_KEY:-$collector}}
+run=$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')
+key=${APPROVAL_KEY:-${APPROVAL_RUN_KEY:-$run}}
 until_collected=''
 [ -n "${APPROVAL_KEY:-}" ] || until_collected=${APPROVAL_RUN_KEY:+?untilCollected=true}
 ended='The program that asked has ended.'
-ask_again=15
-id='' waiting='' stopped='' look=${APPROVAL_LOOK:-}
+ask_again=15 not_yet=16
+id='' waiting='' stopped='' reported='' look=${APPROVAL_LOOK:-}
 token_attempts=5
 
 # Functions in parentheses run in a subshell, so that their variables cannot overwrite the environment of the command.
@@ -193,7 +193,7 @@ call() (
     fault=0
     if bearer=$(token); then
       response=$({ option header "Authorization: Bearer $bearer"; say "$configuration"; } |
-        curl -sS --max-time 70 -K - -D - -w '\ncode: %{http_code} %{redirect_url}' "$@") || fault=$?
+        curl -sS --max-time 70 -A approvals-shell/0.6.0 -K - -D - -w '\ncode: %{http_code} %{redirect_url}' "$@") || fault=$?
     else
       response=$(printf '{"detail":"%s"}\ncode: 401' "$(json "$bearer")")
     fi
@@ -437,7 +437,7 @@ lapsed() {
 }
 
 withdraw() {
-  case $(status_of "$(post "{\"reason\": \"$ended\"}" --max-time 5 -o /dev/null "$url/$id/cancel")") in
+  case $(status_of "$(post "{\"reason\": \"$ended\"}" -H 'Approval-Reason-Code: withdrawn' --max-time 5 "$url/$id/cancel")") in
     200 | 409) ;;
     *) say "Could not cancel request $id." >&2 ;;
   esac
@@ -465,98 +465,87 @@ require_unchanged() {
   fi
 }
 
-# A signal must not wait for curl, so this runs a function beside the shell that has the traps. It sets code.
-beside() {
-  "$@" &
+# report_wait RESPONSE: Prints what the command waits for, such as a freeze, unless that was the last thing printed.
+report_wait() {
+  why=$(body_of "$1" | members | sed -E 's/^"(hold|startHold)":.*"reason":"/"detail":"On hold for a freeze: /' | text '^"detail":' | uniq)
+  [ -z "$why" ] || [ "$why" = "$reported" ] || say "$why" >&2
+  reported=$why
+}
+
+# consult ARGUMENT...: Sets response, and summarizes it in answer as HTTP-STATUS:APPROVAL-STATUS:PROBLEM-CODE:REDIRECT.
+consult() {
+  response=$(token_attempts=60 call '' "$@" 2>/dev/null) || response='code: 000'
+  answer=$(status_of "$response"):$(say "$response" | tr -d '\r' | sed -n 's/^[Aa]pproval-[Ss]tatus: *//p')
+  answer=$answer:$(body_of "$response" | member code | tr -d '"'):$(say "$response" | sed -n '$s/^code: [0-9]* //p')
+}
+
+# gate SECONDS: The gate answers every decision with 200 here, because some proxies replace other answers.
+gate() {
+  consult --max-time $(($1 + 20)) "$url/$id/gate?wait=$1&pending=200&rejected=200&cancelled=200"
+  # Version 0.5.0 opens the gate for a used approval during a freeze.
+  case $answer$(body_of "$response" | member startHold) in 200:approved::\{*) answer=409:pending:frozen: ;; esac
+}
+
+use() { consult --max-time 20 -X POST -H 'Content-Length: 0' -H "Idempotency-Key: $run" "$url/$id/$1"; }
+
+# Servers before 0.6.0 collect and check in two calls. Servers before 0.1.0 can only check.
+start_on_older_server() {
+  use collect
+  case $answer$response in 200:*"\"id\":\"$id\""* | 404:::*) gate 0 ;; esac
+}
+
+detail() { body_of "$response" | members | text '^"detail":'; }
+
+# Sets code from the answer, or exits. The header is required, because a proxy may answer 200 with its own page.
+judge() {
+  code=$not_yet
+  case $answer in
+    200:approved:*) code=0 ;;
+    ???:pending:* | 409:*:frozen: | 408:*:?*:)
+      report_wait "$response"
+      [ -z "$look" ] || exit 13
+      [ "${answer%%:*}" = 200 ] || sleep 1
+      ;;
+    200:rejected:*) say "Rejected: $title: $(reason)" >&2; exit 10 ;;
+    200:cancelled:*) say "Cancelled: $title: $(reason)" >&2; exit 12 ;;
+    # The gate also reports a revocation as "expired". Asking again with the same key tells them apart.
+    ???:expired:* | 410:*:expired: | 410:*:revoked: | 410:*:erased:) code=$ask_again; [ -z "$was_approved" ] || lapsed "$(detail)" ;;
+    409:*:already-collected:) code=$ask_again; [ -n "$until_collected" ] || lapsed 'Another run has used this approval.' ;;
+    30?:::"$https"/*) fail "The server redirected to ${https%/api/approvals}. Set APPROVALS_URL to that URL." ;;
+    000:* | 30[237]:* | 408:* | 429:* | 5*) sleep 1 ;;
+    401::?*:) fail "The server no longer accepts the API key or token. $(detail)" ;;
+    *) fail "The response did not include the status of request $id (HTTP ${answer%%:*}). $(detail)" ;;
+  esac
+}
+
+# Sets code. A signal must not wait for curl, so the polls run beside the shell that has the traps.
+await_decision() {
+  seconds=50 code=$not_yet
+  [ -z "$look" ] || seconds=0
+  (while [ "$code" = "$not_yet" ]; do gate "$seconds"; judge; done; exit "$code") &
   waiting=$! code=0
   wait "$waiting" || code=$?
   waiting=''
 }
 
-# report_hold REQUEST: Prints the reason of the freeze that holds the request, unless it was the last one printed.
-reported_hold=''
-report_hold() {
-  case $1 in *'"hold":{'*) ;; *) return 0 ;; esac
-  hold=$(say "$1" | member hold | text '"reason":')
-  [ -z "$hold" ] || [ "$hold" = "$reported_hold" ] || say "On hold for a freeze: $hold" >&2
-  reported_hold=$hold
-}
-
-# Takes the approval for this run, so that no other run can use it.
-collect() {
-  token_attempts=60
+# The answer to a wait can be stale, so only this call allows the command to run. With APPROVAL_KEY, it does not use up the approval.
+start() {
+  was_approved=yes
   require_unchanged
-  while :; do
-    response=$(call '' -X POST -H 'Content-Length: 0' -H "Idempotency-Key: $collector" "$url/$id/collect" 2>/dev/null) || :
-    case $(status_of "$response")$response in
-      # The check that follows reports an expiry or a revocation. Servers before 0.1.0 cannot collect.
-      200*"\"id\":\"$id\""* | 404* | 410*) exit 0 ;;
-      409*'"code":"frozen"'*)
-        report_hold "$(get "$url/$id" 2>/dev/null)"
-        [ -z "$look" ] || exit 13
-        sleep 5
-        require_unchanged
-        ;;
-      409*'"code":"already-collected"'*)
-        [ -n "$until_collected" ] || lapsed 'Another run has used this approval.'
-        exit "$ask_again"
-        ;;
-      000* | 30[237]* | 408* | 429* | 5*) sleep 1 ;;
-      *) fail "Could not collect request $id. $(say "$response" | text '"detail":')" ;;
-    esac
-  done
-}
-
-# Sets the variables of the command from the decision. It fails if the server does not respond.
-read_answers() {
-  decided=$(call '' -D /dev/null --max-time 10 "$url/$id" 2>/dev/null | sed '$d' | member decision)
-  [ -n "$decided" ] || return 1
-  APPROVALS_APPROVED_BY=$(say "$decided" | member by | sed 's/^\["*//; s/"*\]$//; s/","/,/g')
-  APPROVALS_INPUTS=$(say "$decided" | member inputs | sed 's/^null$//')
-  export APPROVALS_ID="$id" APPROVALS_APPROVED_BY APPROVALS_INPUTS="${APPROVALS_INPUTS:-"{}"}"
-}
-
-# decision [check]: Waits for the approval. The answer to a wait can be stale, so only a new check allows the command to run.
-decision() {
-  seconds=50 checking=${1:-} token_attempts=60
-  [ -z "$look$checking" ] || seconds=0
-  while :; do
-    # The header counts and not the code, because a proxy may answer 200 with a page of its own. The gate answers everything with 200 here, because some
-    # proxies replace other answers.
-    gate="$url/$id/gate?wait=$seconds&pending=200&rejected=200&cancelled=200"
-    response=$(call '' -o /dev/null "$gate" 2>/dev/null) || :
-    answer=$(say "$response" | tr -d '\r' | sed -n 's/^[Aa]pproval-[Ss]tatus: *//p; s/^code: //p')
+  if [ -n "${APPROVAL_KEY:-}" ]; then
+    gate 0
+  else
+    use start
     case $answer in
-      approved*)
-        [ -z "$checking" ] || require_unchanged
-        exit 0
-        ;;
-      pending*)
-        [ -z "$look" ] || exit 13
-        report_hold "$(get "$url/$id" 2>/dev/null)"
-        # A check returns immediately, and is pending only during a freeze.
-        [ -z "$checking" ] || sleep 5
-        ;;
-      rejected*) say "Rejected: $title: $(reason)" >&2; exit 10 ;;
-      cancelled*) say "Cancelled: $title: $(reason)" >&2; exit 12 ;;
-      # The gate also reports a revocation as "expired". Asking again with the same key tells them apart.
-      expired*)
-        [ -n "$checking" ] || exit "$ask_again"
-        lapsed "$(get "$url/$id/gate" | text '"detail":')"
-        ;;
-      30?" $https/"*) fail "The server redirected to ${https%/api/approvals}. Set APPROVALS_URL to that URL." ;;
-      000* | 30[237]* | 408* | 429* | 5*) sleep 1 ;;
-      401*)
-        detail=$(say "$response" | text '"detail":')
-        fail "${detail:-The server no longer accepts the API key or token. It may have expired or been revoked.}"
-        ;;
-      *) fail "The response did not include the status of request $id." ;;
+      404:::) start_on_older_server ;;
+      3*) fail "A proxy intercepted the call and redirected to ${answer#*:*:*:}" ;;
     esac
-  done
+  fi
+  judge
 }
 
 reason() {
-  decided=$(get "$url/$id" | member decision)
+  decided=$(body_of "$response" | member decision)
   newer=$(say "$decided" | text '"supersededBy":')
   [ -z "$newer" ] || { echo "replaced by $server/approvals/$newer"; return; }
   why=$(say "$decided" | text '^\{[^}]*"reason":')
@@ -605,15 +594,17 @@ create() {
 }
 
 # Succeeds if the key found an expired approval, or a request that an earlier call withdrew when it was stopped.
+# Servers and scripts before 0.6.0 mark a withdrawal only by its reason.
 needs_new_key() {
   case $(status_of "$created") in
     409) body_of "$created" | grep -qF '"code":"expired"' ;;
-    200) body_of "$created" | member decision | grep -qF "\"reason\":\"$ended\"" ;;
+    200) body_of "$created" | member decision | members | grep -qxF -e '"reasonCode":"withdrawn"' -e "\"reason\":\"$ended\"" ;;
     *) false ;;
   esac
 }
 
 ask() {
+  id='' was_approved=''
   offered_facts=$(safe_facts) || offered_facts=''
   # Without a key from the caller, there is no request to withdraw yet.
   [ -z "$stopped" ] || [ -n "${APPROVAL_KEY:-}$until_collected" ] || exit "$stopped"
@@ -633,7 +624,7 @@ ask() {
   esac
   [ -z "$stopped" ] || stop "$stopped"
   echo "Waiting for $server/approvals/$id" >&2
-  report_hold "$(body_of "$created")"
+  report_wait "$created"
 }
 
 # ---- Main
@@ -666,23 +657,21 @@ trap 'stop 129' HUP
 trap 'stop 130' INT
 trap 'stop 143' TERM
 code=$ask_again
-while [ "$code" = "$ask_again" ]; do
-  id='' waiting=''
-  ask
+while [ "$code" = "$ask_again" ] || [ "$code" = "$not_yet" ]; do
+  [ "$code" = "$not_yet" ] || ask
   [ "$look" != withdraw ] || stop 12
-  beside decision
-  attempts=0
-  while [ "$code" = 0 ] && ! read_answers; do
-    [ $((attempts += 1)) -lt 5 ] || fail "Could not read the decision on request $id."
-    # The check waits for the server, and reports why the approval cannot be used.
-    beside decision check
-  done
-  [ "$code" != 0 ] || [ -n "${APPROVAL_KEY:-}" ] || beside collect
-  [ "$code" != 0 ] || beside decision check
+  await_decision
+  [ "$code" != 0 ] || start
 done
 trap - HUP INT TERM
 case $code in
-  0) [ $# = 0 ] || exec "$@" ;;
+  0) ;;
   10 | 12 | 13 | 14) exit "$code" ;;
   *) withdraw; exit "$code" ;;
 esac
+decided=$(body_of "$response" | member decision)
+[ -n "$decided" ] || fail "Could not read the decision on request $id."
+APPROVALS_APPROVED_BY=$(say "$decided" | member by | sed 's/^\["*//; s/"*\]$//; s/","/,/g')
+APPROVALS_INPUTS=$(say "$decided" | member inputs | sed 's/^null$//')
+export APPROVALS_ID="$id" APPROVALS_APPROVED_BY APPROVALS_INPUTS="${APPROVALS_INPUTS:-"{}"}"
+[ $# = 0 ] || exec "$@"

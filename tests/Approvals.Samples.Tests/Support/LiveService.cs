@@ -26,14 +26,18 @@ public sealed class LiveService : IAsyncLifetime
     /// <summary>More environment variables for the server. Add them before it starts.</summary>
     public IDictionary<string, string> Settings { get; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
+    /// <summary>The server to start, such as a <see cref="ReleasedServer"/>. By default, it is the server of this build.</summary>
+    public string HostAssembly { get; init; } =
+        Environment.GetEnvironmentVariable("APPROVALS_HOST")
+        ?? Path.Combine(Root, "src/Approvals.Host/bin/Release/net10.0/Approvals.Host.dll");
+
     public static string Root { get; } = FindRoot();
 
     public async Task InitializeAsync()
     {
         ProcessReaper.EnsureStarted();
         ProcessReaper.Remove(directory);
-        var assembly = Environment.GetEnvironmentVariable("APPROVALS_HOST") ?? Path.Combine(Root, "src/Approvals.Host/bin/Release/net10.0/Approvals.Host.dll");
-        var start = new ProcessStartInfo("dotnet", [assembly, "--urls", Url])
+        var start = new ProcessStartInfo("dotnet", [HostAssembly, "--urls", Url])
         {
             WorkingDirectory = directory,
             UseShellExecute = false,

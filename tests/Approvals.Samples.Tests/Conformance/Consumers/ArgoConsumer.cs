@@ -12,6 +12,8 @@ internal sealed class ArgoConsumer : Consumer
 
     public override bool IsSystemTier => true;
 
+    public override bool WaitsOutOutages => true;
+
     public override async Task<Ending> RunAsync(Trial trial)
     {
         var workflow = await File.ReadAllTextAsync(Path.Combine(LiveService.Root, "samples/argo/workflow.yaml"), trial.Stopping);
