@@ -1,0 +1,31 @@
+using Approvals.Samples.Tests.Support;
+
+namespace Approvals.Samples.Tests.Conformance.Consumers;
+
+/// <summary>Runs the first HTTP example of README.md exactly as it is printed, in a shell without <c>set -e</c>.</summary>
+internal sealed class HttpExampleConsumer : Consumer
+{
+    /// <summary>The line that the example prints instead of acting.</summary>
+    public const string Action = "Deploying";
+
+    public const string Refusal = "Not started";
+
+    /// <summary>How curl reports a final refusal by the server, or a dropped connection.</summary>
+    private static readonly string[] Causes = ["returned error: 409", "returned error: 410", "curl: (52)", "curl: (56)"];
+
+    public static string Example =>
+        File.ReadAllText(Path.Combine(LiveService.Root, "README.md")).Split("\n## Use the API\n")[1].Split("```bash\n")[1].Split("```")[0];
+
+    public override string Name => "HTTP example";
+
+    public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.CallerActs);
+
+    public override async Task<Ending> RunAsync(Trial trial)
+    {
+        // A terminal or runner signals the whole process group, including curl. So does timeout, which has no time limit here.
+        var ending = await trial.RunAsync("timeout", ["0", "bash", "-c", Example]);
+        return await PrintedAction.MarkAsync(trial, ending, Action);
+    }
+
+    public override bool IsRefusal(Ending ending) => ending.ExitCode == 1 && ending.Says(Refusal) && Causes.Any(ending.Says);
+}
