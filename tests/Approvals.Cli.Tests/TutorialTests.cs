@@ -54,7 +54,7 @@ public sealed partial class TutorialTests : IDisposable
         run.Output.ShouldMatch("Signature +valid");
     }
 
-    /// <summary>The example in README.md uses these variables.</summary>
+    /// <summary>The example in docs/reference/api.md uses these variables.</summary>
     [Fact]
     public void Run_prints_the_address_the_program_and_Ann_first() =>
         File.ReadLines(Path.Combine(Built.Root, "run")).SkipWhile(line => !line.StartsWith("URL=", StringComparison.Ordinal)).Take(3).Select(line => line.Split('=')[0]).ShouldBe(["URL", "CI", "ANN"]);

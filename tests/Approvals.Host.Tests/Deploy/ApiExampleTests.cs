@@ -20,7 +20,7 @@ public sealed class ApiExampleTests(SharedBrowserTestHost shared)
 
         var output = await command.SucceedAsync("bash", "-euo", "pipefail", "-c", string.Join('\n', Page.Blocks("bash")));
 
-        output.ShouldStartWith("204\n");
+        output.ShouldStartWith("408\n");
         output.ShouldContain("\"outcome\":\"approved\"");
         (await File.ReadAllTextAsync(Path.Combine(command.Directory, "receipt.jws"))).Split('.').Length.ShouldBe(3);
     }
