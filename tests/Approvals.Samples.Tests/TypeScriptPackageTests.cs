@@ -13,6 +13,9 @@ public sealed class TypeScriptPackageTests(LiveService service)
     /// <summary>The test file that needs OpenSSL and Node.js 22.21.</summary>
     private const string Network = "network.test.js";
 
+    /// <summary>The test file that needs the compiled samples.</summary>
+    private const string SingleFile = "single-file.test.js";
+
     [Fact]
     [Trait("Tier", "Exhaustive")]
     public Task Approval_check_passes_its_own_tests() => RunTestsAsync(["tests/check.test.js"]);
@@ -21,7 +24,7 @@ public sealed class TypeScriptPackageTests(LiveService service)
     [Trait("Tier", "Exhaustive")]
     public Task Package_passes_its_own_tests() =>
         RunTestsAsync(Directory.GetFiles(Path.Combine(TypeScriptPackage.Folder, "tests"), "*.test.js")
-            .Where(file => Path.GetFileName(file) is not (AgentRestarts or Network)));
+            .Where(file => Path.GetFileName(file) is not (AgentRestarts or Network or SingleFile)));
 
     [Fact]
     [Trait("Tier", "System")]
@@ -30,6 +33,31 @@ public sealed class TypeScriptPackageTests(LiveService service)
     [Fact]
     [Trait("Tier", "System")]
     public Task Proxies_and_private_certificates_work_as_documented() => RunTestsAsync(["tests/" + Network]);
+
+    [Fact]
+    [Trait("Tier", "System")]
+    public async Task Single_file_client_starts_only_when_the_server_allows_it()
+    {
+        await TypeScriptPackage.SamplesCompiledAsync();
+        await RunTestsAsync(["tests/" + SingleFile]);
+    }
+
+    [Fact]
+    [Trait("Tier", "System")]
+    public async Task Both_clients_start_with_a_server_of_version_0_5()
+    {
+        await TypeScriptPackage.SamplesCompiledAsync();
+        var older = new LiveService { HostAssembly = ReleasedServer.Of("0.5.0") };
+        try
+        {
+            await older.InitializeAsync();
+            await RunTestsAsync(older, ["tests/start.test.js", "tests/" + SingleFile], ("OLDER_SERVER", "true"));
+        }
+        finally
+        {
+            await older.DisposeAsync();
+        }
+    }
 
     [Fact]
     [Trait("Tier", "System")]
@@ -61,10 +89,20 @@ public sealed class TypeScriptPackageTests(LiveService service)
     {
         await TypeScriptPackage.BuiltAsync();
         await service.PutClientAllowancePolicyAsync();
-        await using var tests = Sample.StartIn(
-            TypeScriptPackage.Folder, service, "node", ["--test", "--test-concurrency=2", .. files],
+        await RunTestsAsync(service, files);
+    }
+
+    private static async Task RunTestsAsync(LiveService server, IEnumerable<string> files, params (string Name, string Value)[] settings)
+    {
+        (string Name, string Value)[] environment =
+        [
             ("APPROVER_TOKEN", Tokens.Create("ann@example.com", ["approver"], ["ops"])),
-            ("AUDITOR_TOKEN", Tokens.Create("aud@example.com", ["auditor"], [])));
+            ("AUDITOR_TOKEN", Tokens.Create("aud@example.com", ["auditor"], [])),
+            ("OPERATOR_TOKEN", Tokens.Create("root@example.com", ["operator"], [])),
+            .. settings,
+        ];
+        await using var tests = Sample.StartIn(
+            TypeScriptPackage.Folder, server, "node", ["--test", "--test-concurrency=2", .. files], environment);
         (await tests.ExitAsync(within: TimeSpan.FromMinutes(5))).ShouldBe(0, tests.Output);
     }
 }

@@ -6,13 +6,13 @@ internal sealed class TypeScriptSingleFileConsumer : Consumer
 {
     public override string Name => "TypeScript single-file client";
 
-    public override bool Collects => false;
-
     public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.CallerActs);
 
     public override IReadOnlyList<string> Covers => ["samples/typescript"];
 
     public override bool IsSystemTier => true;
+
+    public override bool WaitsOutOutages => true;
 
     public override Task StartAsync() => TypeScriptPackage.SamplesCompiledAsync();
 
