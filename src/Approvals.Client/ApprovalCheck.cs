@@ -11,25 +11,18 @@ internal static class ApprovalCheck
     /// <summary>Reads an approval whose <see cref="Approval.EffectiveStatus"/> is set, even if the server is older than 0.3.0.</summary>
     public static async Task<Approval> ReadAsync(Repeater repeater, Guid id, CancellationToken cancellationToken)
     {
-        var approval = await GetAsync("").ConfigureAwait(false);
+        var call = Call.Get($"api/approvals/{id:D}");
+        var approval = await repeater.SendAsync(call, ClientJson.Default.Approval, cancellationToken).ConfigureAwait(false);
         if (approval.EffectiveStatus is not null)
             return approval;
-        if (approval.Status != ApprovalStatus.Approved)
-            return approval with { EffectiveStatus = RecordedStatusOf(approval) };
-        try
-        {
-            var open = await GetAsync("/gate").ConfigureAwait(false);
-            return open with { EffectiveStatus = RecordedStatusOf(open) };
-        }
-        catch (ApprovalsException closed) when (closed.Code == ErrorCodes.Expired)
-        {
-            // The gate reports a revocation as an expiration, and the revocation can be newer than the first read.
-            var lapsed = await GetAsync("").ConfigureAwait(false);
-            return lapsed with { EffectiveStatus = lapsed.Revoked is null ? EffectiveStatus.Expired : EffectiveStatus.Revoked };
-        }
+        return await OlderServers.AddEffectiveStatusAsync(repeater, approval, cancellationToken).ConfigureAwait(false);
+    }
 
-        Task<Approval> GetAsync(string route) =>
-            repeater.SendAsync(Call.Get($"api/approvals/{id:D}{route}"), ClientJson.Default.Approval, cancellationToken);
+    /// <exception cref="ApprovalsException">The action must not run.</exception>
+    public static async Task<Approval> EnsureApprovedAsync(Repeater repeater, Guid id, CancellationToken cancellationToken)
+    {
+        var current = await ReadAsync(repeater, id, cancellationToken).ConfigureAwait(false);
+        return RefusalOf(current) is { } refusal ? throw refusal : current;
     }
 
     /// <summary>Returns the reason why the action must not run, or null if it may run.</summary>
@@ -37,6 +30,7 @@ internal static class ApprovalCheck
     public static ApprovalsException? RefusalOf(Approval current) => current.EffectiveStatus switch
     {
         _ when current.IsFrozen => Refusal(current, HttpStatusCode.Conflict, ErrorCodes.Frozen, DescribeFreeze(current)),
+        _ when current.IsErased => Refusal(current, HttpStatusCode.Gone, ErrorCodes.Erased, "The approval was erased."),
         EffectiveStatus.Approved => null,
         EffectiveStatus.Pending => Refusal(current, HttpStatusCode.Conflict, ErrorCodes.NotDecided, "The request is still pending."),
         EffectiveStatus.Expired => Refusal(current, HttpStatusCode.Gone, ErrorCodes.Expired, DescribeExpiration(current)),

@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Json;
 using Approvals.Client.Contracts;
+using Approvals.Client.Starting;
 using Approvals.Client.Transport;
 
 namespace Approvals.Client;
@@ -20,7 +21,9 @@ public sealed class ApprovalsClient
     private readonly Repeater repeater;
     private readonly DecisionWaits waits;
     private readonly Func<EventStream> newStream;
+    private readonly SingleUse singleUse;
     private readonly HttpClient http;
+    private readonly ApprovalsClientOptions options;
 
     /// <summary>Creates a client with connections of its own.</summary>
     /// <param name="address">The root of the service, such as <c>https://approvals.example.com</c>.</param>
@@ -45,15 +48,20 @@ public sealed class ApprovalsClient
         repeater = new Repeater(exchange, options);
         waits = new DecisionWaits(http, exchange, options);
         newStream = () => new EventStream(http, exchange, options);
+        Starts = new StartLoop(exchange, waits, options);
+        singleUse = new SingleUse(this, exchange, options);
         this.http = http;
+        this.options = options;
     }
+
+    internal StartLoop Starts { get; }
 
     /// <summary>The page of an approval, without any user name or password in the address.</summary>
     internal string PageOf(Guid id) => new Uri(http.BaseAddress!, $"approvals/{id:D}").GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped);
 
     /// <summary>
-    /// Requests approval, waits for the decision, and collects the approval, so that no other call can use it.
-    /// Run the action immediately after this call returns.
+    /// Requests approval, waits for the decision, and starts the action with <see cref="StartAsync"/>, so that no other call can use the
+    /// approval. Run the action immediately after this call returns. An unavailable server has up to a minute to accept the request.
     /// </summary>
     /// <param name="request">What to decide, and who decides.</param>
     /// <param name="resumeKey">
@@ -63,10 +71,36 @@ public sealed class ApprovalsClient
     /// <param name="cancellationToken">Ends the wait; the request stays pending.</param>
     /// <returns>The approval, whose <see cref="Approval.EffectiveStatus"/> is approved.</returns>
     /// <exception cref="ApprovalsException">
-    /// The action must not run. See <see cref="CreateAsync"/> and <see cref="EnsureApprovedAsync"/> for the codes.
+    /// The action must not run. See <see cref="CreateAsync"/> and <see cref="StartAsync"/> for the codes.
     /// </exception>
     public Task<Approval> AskAsync(CreateApproval request, string? resumeKey = null, CancellationToken cancellationToken = default) =>
-        SingleUse.AskAsync(this, request, resumeKey ?? Guid.NewGuid().ToString("N"), cancellationToken);
+        singleUse.AskAsync(request, resumeKey ?? Guid.NewGuid().ToString("N"), cancellationToken);
+
+    /// <summary>
+    /// Waits until the approved action may start, and records the start, so that no other run can use the approval. Run the action
+    /// immediately after this call returns. It waits for the decision, for the end of a freeze and for the server, without a time limit.
+    /// </summary>
+    /// <param name="id">The approval.</param>
+    /// <param name="runKey">
+    /// 1 to 255 visible ASCII characters that identify one run. A call with the same key is checked again, and can succeed again. Never
+    /// use the key of the create call or a job ID, which a second run would have too. If it is null, the key is random, unless this
+    /// client's <see cref="AskAsync"/> returned the approval.
+    /// </param>
+    /// <param name="cancellationToken">Ends the wait; the request stays as it is.</param>
+    /// <returns>The approval, whose <see cref="Approval.EffectiveStatus"/> is approved.</returns>
+    /// <exception cref="ApprovalsException">
+    /// The action must not run: 403 unless the caller is the requester, 409 <c>not-approved</c> (rejected or cancelled) or
+    /// <c>already-collected</c>, or 410 <c>expired</c>, <c>revoked</c> or <c>erased</c>.
+    /// </exception>
+    public Task<Approval> StartAsync(Guid id, string? runKey = null, CancellationToken cancellationToken = default)
+    {
+        var key = runKey ?? singleUse.Keys.Find(id) ?? StartLoop.NewRunKey();
+        return Starts.RunAsync(id, () => Starts.TryStartAsync(id, key, cancellationToken), options.OnWait, limit: null, cancellationToken);
+    }
+
+    /// <summary>Like <see cref="StartAsync"/>, but throws instead of waiting, and retries only as other calls do.</summary>
+    internal Task<Approval> StartNowAsync(Guid id, string runKey, CancellationToken cancellationToken) =>
+        StartCall.SendAsync(repeater, id, runKey, cancellationToken);
 
     /// <summary>
     /// Creates a request. Repeated with the same key and the same body, the call returns the approval that the first call created. When that approval has
@@ -89,21 +123,25 @@ public sealed class ApprovalsClient
     /// <summary>Creates a request that the key finds until the request is collected or has expired. After that, the key asks again.</summary>
     /// <exception cref="ApprovalsException">409 <c>expired</c> or <c>revoked</c>, once. The next call creates a request.</exception>
     internal Task<Approval> CreateUntilCollectedAsync(CreateApproval request, string key, CancellationToken cancellationToken) =>
-        ChangeAsync(Call.Post("api/approvals?untilCollected=true", request, ClientJson.Default.CreateApproval, key), cancellationToken);
+        ChangeAsync(CreateUntilCollectedCall(request, key), cancellationToken);
+
+    internal static Call CreateUntilCollectedCall(CreateApproval request, string key) =>
+        Call.Post("api/approvals?untilCollected=true", request, ClientJson.Default.CreateApproval, key);
 
     /// <summary>
-    /// Takes a decision for one run, so that no other run can use it. The decision can be a rejection, so call
-    /// <see cref="EnsureApprovedAsync"/> before the action. <see cref="AskAsync"/> makes both calls.
+    /// Takes a decision for one run, so that no other run can use it. It also succeeds for a rejection, so guard an action
+    /// with <see cref="StartAsync"/> instead.
     /// </summary>
     /// <param name="id">The approval.</param>
-    /// <param name="idempotencyKey">A key with which the same run can collect the decision again; null for a random key.</param>
+    /// <param name="idempotencyKey">The run key, as for <see cref="StartAsync"/>.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <returns>The decided approval.</returns>
     /// <exception cref="ApprovalsException">
-    /// 403 unless the caller is the requester, 409 <c>not-decided</c>, <c>frozen</c> or <c>already-collected</c>, or 410 <c>expired</c>.
+    /// 403 unless the caller is the requester, 409 <c>not-decided</c>, <c>frozen</c> or <c>already-collected</c>, or 410 <c>expired</c>
+    /// or <c>erased</c>.
     /// </exception>
     public Task<Approval> CollectAsync(Guid id, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
-        ChangeAsync(Call.Post(PathOf(id, "/collect"), idempotencyKey), cancellationToken);
+        ChangeAsync(Call.Post(PathOf(id, "/collect"), idempotencyKey ?? singleUse.Keys.Find(id)), cancellationToken);
 
     /// <summary>Reads an approval with its context and its comments.</summary>
     /// <param name="id">The approval.</param>
@@ -120,15 +158,12 @@ public sealed class ApprovalsClient
     /// <returns>The approval, whose <see cref="Approval.EffectiveStatus"/> is approved.</returns>
     /// <exception cref="ApprovalsException">
     /// The action must not run. The code is <c>not-decided</c>, <c>frozen</c>,
-    /// <c>not-approved</c> (rejected or cancelled), <c>expired</c> or
+    /// <c>not-approved</c> (rejected or cancelled), <c>expired</c>, <c>erased</c> or
     /// <c>revoked</c>, and <see cref="Problem.Approval"/> is the approval. Any other code means that the approval could not be read, for
     /// example because the server did not respond in <see cref="ApprovalsClientOptions.MaxAttempts"/> attempts.
     /// </exception>
-    public async Task<Approval> EnsureApprovedAsync(Guid id, CancellationToken cancellationToken = default)
-    {
-        var current = await GetCurrentAsync(id, cancellationToken).ConfigureAwait(false);
-        return ApprovalCheck.RefusalOf(current) is { } refusal ? throw refusal : current;
-    }
+    public Task<Approval> EnsureApprovedAsync(Guid id, CancellationToken cancellationToken = default) =>
+        ApprovalCheck.EnsureApprovedAsync(repeater, id, cancellationToken);
 
     /// <summary>Like <see cref="GetAsync"/>, but sets <see cref="Approval.EffectiveStatus"/> even before server 0.3.0.</summary>
     internal Task<Approval> GetCurrentAsync(Guid id, CancellationToken cancellationToken) =>
@@ -192,6 +227,15 @@ public sealed class ApprovalsClient
     /// <exception cref="ApprovalsException">403 for other callers, or 409 <c>already-decided</c>.</exception>
     public Task<Approval> CancelAsync(Guid id, string? reason = null, CancellationToken cancellationToken = default) =>
         ChangeAsync(Call.Post(PathOf(id, "/cancel"), new ReasonBody(reason), ClientJson.Default.ReasonBody), cancellationToken);
+
+    /// <summary>Cancels a request because the program that waits for it gives up.</summary>
+    /// <param name="reason">One of <see cref="WithdrawalReasons"/>.</param>
+    internal Task<Approval> WithdrawAsync(Guid id, string reason, CancellationToken cancellationToken) =>
+        ChangeAsync(WithdrawalCall(PathOf(id, "/cancel"), reason), cancellationToken);
+
+    /// <summary>Like <see cref="WithdrawAsync"/>, but revokes a request that is already approved.</summary>
+    internal Task<Approval> WithdrawApprovedAsync(Guid id, string reason, CancellationToken cancellationToken) =>
+        ChangeAsync(WithdrawalCall(PathOf(id, "/revoke"), reason), cancellationToken);
 
     /// <summary>Revokes an approval, so that it opens no gate and cannot be redeemed. Tokens and receipts that were already issued remain valid.</summary>
     /// <param name="id">The approval.</param>
@@ -261,11 +305,13 @@ public sealed class ApprovalsClient
     /// <c>already-redeemed</c>, or 410 <c>expired</c> or <c>erased</c>.
     /// </exception>
     /// <exception cref="FormatException">As for <see cref="Receipt.IsAbout"/>.</exception>
-    public Task<ApprovalToken> RedeemAsync(Guid id, string audience, JsonElement? context = null, CancellationToken cancellationToken = default)
-    {
-        var body = new RedeemBody(audience, context is { } facts ? Receipt.HashOf(facts) : null);
-        return repeater.SendAsync(Call.Post(PathOf(id, "/redeem"), body, ClientJson.Default.RedeemBody), ClientJson.Default.ApprovalToken, cancellationToken);
-    }
+    public Task<ApprovalToken> RedeemAsync(
+        Guid id, string audience, JsonElement? context = null, CancellationToken cancellationToken = default) =>
+        repeater.SendAsync(RedeemCall(id, audience, context), ClientJson.Default.ApprovalToken, cancellationToken);
+
+    /// <summary>Like <see cref="RedeemAsync"/>, but as part of an attempt of <see cref="StartLoop"/>.</summary>
+    internal Task<ApprovalToken> TryRedeemAsync(Guid id, string audience, JsonElement? context, CancellationToken cancellationToken) =>
+        Starts.TrySendAsync(RedeemCall(id, audience, context), ClientJson.Default.ApprovalToken, cancellationToken);
 
     /// <summary>Lists the allowances in force that the caller granted, or that approve the caller's requests.</summary>
     /// <param name="cancellationToken">Cancels the call.</param>
@@ -321,11 +367,7 @@ public sealed class ApprovalsClient
     public Task<Approval> WaitForDecisionAsync(Guid id, CancellationToken cancellationToken = default) =>
         waits.RunAsync(id, onHold: null, cancellationToken);
 
-    /// <summary>Like <see cref="WaitForDecisionAsync"/>, but also waits while a freeze covers a used approval.</summary>
-    internal Task<Approval> WaitForStartAsync(Guid id, CancellationToken cancellationToken) =>
-        waits.RunUntilStartAsync(id, onHold: null, cancellationToken);
-
-    /// <summary>Like <see cref="WaitForStartAsync"/>, but also reports why the request is on hold.</summary>
+    /// <summary>Like <see cref="WaitForDecisionAsync"/>, but also reports why the request is on hold.</summary>
     internal Task<Approval> WaitAndReportAsync(Approval waiting, Action<string> report, CancellationToken cancellationToken)
     {
         Hold? last = null;
@@ -406,6 +448,15 @@ public sealed class ApprovalsClient
     };
 
     private static string PathOf(Guid id, string rest = "") => $"api/approvals/{id:D}{rest}";
+
+    private static Call WithdrawalCall(string path, string reason) =>
+        Call.Post(path, new ReasonBody(reason), ClientJson.Default.ReasonBody) with { ReasonCode = ReasonCodes.Withdrawn };
+
+    private static Call RedeemCall(Guid id, string audience, JsonElement? context)
+    {
+        var body = new RedeemBody(audience, context is { } facts ? Receipt.HashOf(facts) : null);
+        return Call.Post(PathOf(id, "/redeem"), body, ClientJson.Default.RedeemBody);
+    }
 
     private async Task<Approval> CreateOrRenewAsync(Call call, CancellationToken cancellationToken)
     {

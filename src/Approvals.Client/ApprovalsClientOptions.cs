@@ -23,7 +23,8 @@ public sealed record ApprovalsClientOptions
     public Func<CancellationToken, ValueTask<string>>? Token { get; set; }
 
     /// <summary>
-    /// The most attempts of one call, the first one included. <see cref="ApprovalsClient.WaitForDecisionAsync"/> ignores this limit.
+    /// The most attempts of one call, the first one included. <see cref="ApprovalsClient.WaitForDecisionAsync"/>,
+    /// <see cref="ApprovalsClient.StartAsync"/> and <see cref="ApprovalsClient.AskAsync"/> ignore this limit.
     /// </summary>
     public int MaxAttempts { get; set; } = 5;
 
@@ -54,6 +55,12 @@ public sealed record ApprovalsClientOptions
     /// How much longer than <see cref="PollWait"/> the answer to a long poll may take before the client treats the connection as lost.
     /// </summary>
     public TimeSpan PollGrace { get; set; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>
+    /// Receives a line that says why <see cref="ApprovalsClient.AskAsync"/> or <see cref="ApprovalsClient.StartAsync"/> waits, such as a
+    /// freeze or an outage; null for no reports. By default, the line is written to standard error.
+    /// </summary>
+    public Action<string>? OnWait { get; set; } = line => Console.Error.WriteLine(line);
 
     /// <summary>The clock for delays; a test can replace it.</summary>
     public TimeProvider Time { get; set; } = TimeProvider.System;

@@ -42,10 +42,10 @@ public static class ErrorCodes
     /// <summary>409: an earlier vote fixed other input values; see <see cref="Contracts.Approval.FixedInputs"/>.</summary>
     public const string InputsConflict = "inputs-conflict";
 
-    /// <summary>409: the approval cannot be used until a freeze ends.</summary>
+    /// <summary>409, or 408 from a start: the approval cannot be used until a freeze ends.</summary>
     public const string Frozen = "frozen";
 
-    /// <summary>409: the approval is pending.</summary>
+    /// <summary>409, or 408 from a start: the approval is pending.</summary>
     public const string NotDecided = "not-decided";
 
     /// <summary>409: the approval gets no receipt, because it does not agree with its journal: somebody has changed the service's database.</summary>
@@ -81,7 +81,7 @@ public static class ErrorCodes
     /// <summary>410, and 409 for a create request: the request was approved, but the approval counts no more.</summary>
     public const string Expired = "expired";
 
-    /// <summary>409 for a create request whose key matches a revoked approval, and 410 from the check before an action.</summary>
+    /// <summary>409 for a create request whose key matches a revoked approval, and 410 from a start or a check.</summary>
     public const string Revoked = "revoked";
 
     /// <summary>410: the approval was erased.</summary>

@@ -36,6 +36,28 @@ public sealed class FreezeServerTests(RealService service) : IClassFixture<RealS
     }
 
     [Fact]
+    public async Task Show_calls_an_approval_neither_pending_in_a_freeze_nor_revoked_after_its_erasure()
+    {
+        var id = await IdOfAsync(Requester, "request", "--title", "Finished");
+        await OutputOfAsync(Operator, "approve", id);
+        var freeze = await IdOfAsync(Operator, "freeze", "start", "--reason", "Incident");
+        var frozen = await OutputOfAsync(Requester, "show", id);
+        await OutputOfAsync(Operator, "freeze", "lift", freeze);
+
+        frozen.ShouldContain("Approved. New starts are frozen.");
+        frozen.ShouldNotMatch("pending|Waiting on");
+
+        using var http = new HttpClient { DefaultRequestHeaders = { Authorization = new("Bearer", Operator) } };
+        using var body = new StringContent("""{"reason":"Personal data"}""", null, "application/json");
+        using var erasure = await http.PostAsync($"{service.Url}/api/approvals/{id}/erase", body);
+        erasure.EnsureSuccessStatusCode();
+
+        (await OutputOfAsync(Requester, "show", id)).ShouldMatch("Status +approved");
+        var wait = await Run.Async(service, Requester, ["wait", id]);
+        (wait.Exit, wait.Error).ShouldBe((14, "The approval was erased.\n"));
+    }
+
+    [Fact]
     public async Task Same_key_and_duration_resume_a_request_with_a_start_time()
     {
         string[] request = ["request", "--title", "Tonight", "--idempotency-key", "tonight", "--not-before"];

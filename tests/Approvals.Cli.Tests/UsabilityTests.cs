@@ -68,7 +68,7 @@ public sealed class UsabilityTests : IDisposable
         var pending = System.Text.Json.Nodes.JsonNode.Parse(FakeService.Approval())!;
         pending["progress"]!["waitingOn"] = new System.Text.Json.Nodes.JsonArray();
         service.On("POST /api/approvals", pending.ToJsonString(), HttpStatusCode.Created).On($"GET /api/approvals/{FakeService.Id}/decision", FakeService.Approval("approved"));
-        service.On($"POST /api/approvals/{FakeService.Id}/collect", FakeService.Approval("approved"));
+        service.On($"POST /api/approvals/{FakeService.Id}/start", FakeService.Approval("approved"));
         var run = await Run.Async(service, workflow, CancellationToken.None, "workflow", "run", "-");
         run.Exit.ShouldBe(0, run.Error);
         run.Error.ShouldContain($"is waiting for any approver: http://service/approvals/{FakeService.Id}");

@@ -128,7 +128,7 @@ public sealed class WorkflowTests
 
     private static FakeService Approving() =>
         new FakeService().On("POST /api/approvals", FakeService.Approval("approved")).On(Report, FakeService.Approval("approved"))
-            .On($"POST /api/approvals/{FakeService.Id}/collect", FakeService.Approval("approved"));
+            .On($"POST /api/approvals/{FakeService.Id}/start", FakeService.Approval("approved"));
 
     private static Task<Run> RunAsync(FakeService service, string workflow, params string[] options) =>
         Run.Async(service, workflow, CancellationToken.None, ["workflow", "run", "-", .. options]);

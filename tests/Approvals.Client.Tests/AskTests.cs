@@ -38,7 +38,10 @@ public sealed class AskTests(ServiceProcess service)
 
         var approval = await call;
 
-        (await Should.ThrowAsync<ApprovalsException>(() => requester.CollectAsync(approval.Id))).Code.ShouldBe(ErrorCodes.AlreadyCollected);
+        var otherRun = service.ClientOf("ci", "requester");
+        (await Should.ThrowAsync<ApprovalsException>(() => otherRun.CollectAsync(approval.Id))).Code.ShouldBe(ErrorCodes.AlreadyCollected);
+        (await requester.CollectAsync(approval.Id)).CollectedAt.ShouldBe(approval.CollectedAt);
+        (await requester.StartAsync(approval.Id)).CollectedAt.ShouldBe(approval.CollectedAt);
     }
 
     [Fact]

@@ -68,14 +68,18 @@ public sealed class WorkflowRenewalTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Job_does_not_run_if_the_server_is_down_at_its_check()
+    public async Task Job_waits_for_a_server_that_is_down_after_the_previous_job()
     {
         Job[] jobs = [Chain.Jobs[0], new("build", "outage", ["dba"]), new("deploy", "deploy", ["build"])];
         var running = RunAsync(new Workflow("w", jobs));
         await ApproveAsync("dba");
-        var result = await running.WaitAsync(Eventually.DefaultDeadline);
-        result.Jobs["dba"].Reason.ShouldNotBeNull().ShouldStartWith("The approval could not be checked: ");
-        deployed.ShouldBeNull();
+
+        (await running.WaitAsync(Eventually.DefaultDeadline)).Succeeded.ShouldBeTrue();
+
+        service.PlannedMisbehaviours.ShouldBeEmpty();
+        var starts = service.Requests.Where(request => request.Path.EndsWith("/start", StringComparison.Ordinal)).ToList();
+        starts.Count.ShouldBe(3, "one for each job, and one that met the outage");
+        starts.DistinctBy(request => request.Key).ShouldHaveSingleItem();
     }
 
     private Task<WorkflowResult> RunAsync(Workflow workflow)
@@ -89,7 +93,7 @@ public sealed class WorkflowRenewalTests : IAsyncLifetime
         });
         orchestrator.RegisterHandler("outage", (_, _) =>
         {
-            for (var i = 0; i < new ApprovalsClientOptions().MaxAttempts; i++)
+            for (var i = 0; i < new ApprovalsClientOptions().MaxAttempts + 2; i++)
                 service.PlannedMisbehaviours.Enqueue(Misbehaviour.Answer(503, before: true));
             return Task.FromResult(JobResult.Success());
         });

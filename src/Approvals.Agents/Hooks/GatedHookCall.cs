@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Approvals.Agents.Requests;
 using Approvals.Agents.ToolCalls;
+using Approvals.Client;
 using Approvals.Client.Contracts;
 
 namespace Approvals.Agents.Hooks;
@@ -12,10 +13,6 @@ namespace Approvals.Agents.Hooks;
 internal sealed class GatedHookCall(HookCall call, JsonObject body, TimeSpan wait, Action<Approval> onPending, TimeProvider time)
     : IGatedCall
 {
-    // Released versions store these reasons and compare them, so their wording must not change.
-    public const string HookEndedReason = "The agent no longer waits for an answer.";
-    private const string DeadlineReason = "Nobody decided while the agent waited.";
-
     /// <summary>
     /// Replaces the wait in the key, so that hooks with different waits share a request. Released versions hash the actual wait,
     /// and this is the value in the settings that they generate.
@@ -28,11 +25,10 @@ internal sealed class GatedHookCall(HookCall call, JsonObject body, TimeSpan wai
     /// <summary>A monotonic timestamp. After a change of the system clock, the hook could outwait its agent, which then runs the tool.</summary>
     private readonly long startedAt = time.GetTimestamp();
 
-    public WaitStrategy WaitStrategy => new WaitStrategy.UntilDeadline(startedAt, wait + GracePeriod, DeadlineReason);
+    public WaitStrategy WaitStrategy => new WaitStrategy.UntilDeadline(startedAt, wait + GracePeriod, WithdrawalReasons.HookDeadline);
 
     /// <summary>Whether the request ended only because a hook stopped waiting for it.</summary>
-    public static bool IsUnanswered(Approval decided) =>
-        IsTimedOut(decided) || decided is { Status: ApprovalStatus.Cancelled, Decision.Reason: HookEndedReason or DeadlineReason };
+    public static bool IsUnanswered(Approval decided) => IsTimedOut(decided) || decided.DecisionCode == ReasonCodes.Withdrawn;
 
     public RequestDraft NextDraft(CancellationToken cancellationToken)
     {

@@ -89,7 +89,7 @@ public sealed class HookGate(string agent, HookFormat format, IApprovalApi api, 
             var scripts = options.ReadScripts?.Invoke(call);
             var body = BodyOf(call, scripts);
             var gatedCall = new GatedHookCall(call, body, options.Wait, pending => Announce(pending, report), time);
-            var loop = new ApprovalLoop(api, GatedHookCall.HookEndedReason, LongestWithdrawal, time);
+            var loop = new ApprovalLoop(api, WithdrawalReasons.HookEnded, LongestWithdrawal, time);
             var decided = await loop.RunAsync(gatedCall, cancellationToken).ConfigureAwait(false);
             if (decided.Status == ApprovalStatus.Approved && options.ReadScripts?.Invoke(call)?.Digest != scripts?.Digest)
                 return new HookAnswer(HookVerdict.Refuse, ChangedScript);
@@ -99,7 +99,7 @@ public sealed class HookGate(string agent, HookFormat format, IApprovalApi api, 
         {
             return new HookAnswer(HookVerdict.Refuse, $"The tool call was denied. Ask the user before you try again. {frozen.Message}");
         }
-        catch (RefusedException lapsed) when (lapsed.Code is ErrorCodes.Revoked or ErrorCodes.Expired)
+        catch (RefusedException lapsed) when (lapsed.IsLapse)
         {
             var reason = $"The tool call was denied because its approval is not valid ({lapsed.Code}). {lapsed.Message}";
             return new HookAnswer(HookVerdict.Refuse, $"{reason} Ask the user before you try again.");
@@ -117,8 +117,7 @@ public sealed class HookGate(string agent, HookFormat format, IApprovalApi api, 
     }
 
     /// <summary>Such a call is denied with the server's reason, because the agent's own prompt would bypass the freeze.</summary>
-    private static bool EndedInFreeze(Approval unanswered) =>
-        unanswered.Decision?.Reason?.Contains("A freeze applies", StringComparison.Ordinal) == true;
+    private static bool EndedInFreeze(Approval unanswered) => unanswered.DecisionCode == ReasonCodes.Frozen;
 
     private void Announce(Approval pending, Action<string>? report)
     {

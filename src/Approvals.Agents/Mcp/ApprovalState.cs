@@ -48,16 +48,18 @@ public sealed record ApprovalState
     public IReadOnlyList<ApprovalVote> Votes { get; init; } = [];
 
     /// <summary>Returns the state of an approval as an agent sees it.</summary>
-    /// <param name="approval">If it is approved, it was just read with <see cref="IApprovalApi.GetAsync"/>.</param>
+    /// <param name="approval">If it is approved, it was just read, or a start follows.</param>
     /// <param name="call">The call that the agent is about to make; null when it named none.</param>
     /// <exception cref="RefusedException">The call is not the one in the approval.</exception>
-    /// <remarks>An approval counts once, so who shows this state has to collect the decision.</remarks>
+    /// <remarks>An approval counts once, so who shows this state has to start or collect the decision.</remarks>
     public static ApprovalState Of(Approval approval, ToolCall? call, string url)
     {
+        // A freeze does not make finished work pending again.
+        var isPending = approval.IsWaiting && approval.CollectedAt is null;
         var state = new ApprovalState
         {
             Id = approval.Id,
-            Status = ApprovalJson.NameOf(approval.IsWaiting ? ApprovalStatus.Pending : approval.Status),
+            Status = ApprovalJson.NameOf(isPending ? ApprovalStatus.Pending : approval.Status),
             EffectiveStatus = ApprovalJson.NameOf(approval.EffectiveStatus ?? ApprovalCheck.RecordedStatusOf(approval)),
             Title = approval.Title,
             ContextHash = approval.ContextHash ?? "",
@@ -65,7 +67,7 @@ public sealed record ApprovalState
             Progress = approval.Progress is { } progress ? new ApprovalProgress(progress.Approved, progress.Required, progress.WaitingOn) : null,
             Deadline = approval.Deadline,
             ValidUntil = approval.ValidUntil,
-            Decision = approval is { IsWaiting: false, Decision: { } decision } ? DecisionOf(decision) : null,
+            Decision = !isPending && approval.Decision is { } decision ? DecisionOf(decision) : null,
             Votes = [.. approval.Votes.Select(VoteOf)],
         };
         if (call is not null && !call.IsFrozenIn(approval))
@@ -76,13 +78,15 @@ public sealed record ApprovalState
             MayProceed = ApprovalCheck.RefusalOf(approval) is null && !isUnchecked,
             Next = state.EffectiveStatus switch
             {
+                _ when !isPending && approval.StartHold is { } freeze =>
+                    $"Do not start anything more, and tell the user. {freeze.Describe()}",
+                _ when approval.IsErased => "The approval was erased: do not proceed, and tell the user.",
                 "pending" when approval.Hold is { } hold =>
                     $"Do not proceed yet. Tell the user about the hold, and call wait_for_approval to keep waiting. {hold.Describe()}",
                 "pending" => "Still pending: call wait_for_approval with this id until the status is no longer pending. Do not proceed yet.",
                 "revoked" => $"The approval was revoked by {approval.Revoked?.By}: do not proceed, and tell the user. "
                     + $"Reason: {approval.Revoked?.Reason ?? "none given."}",
                 "expired" => "Approved, but the approval has expired: call request_approval again.",
-                "approved" when approval.StartHold is { } freeze => $"Do not start anything more, and tell the user. {freeze.Describe()}",
                 "approved" when isUnchecked => "Approved for one exact tool call: pass that call as toolCall to get_approval before you make it.",
                 "approved" => "Approved: perform exactly the approved action, once.",
                 "cancelled" when state.Decision?.SupersededBy is { } newer => $"Superseded by the newer request {newer}: do not proceed.",

@@ -5,6 +5,7 @@ using Approvals.Agents.Requests;
 using Approvals.Agents.ToolCalls;
 using Approvals.Client;
 using Approvals.Client.Contracts;
+using Approvals.Client.Starting;
 using ModelContextProtocol;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
@@ -127,10 +128,10 @@ public sealed class ApprovalTools(IApprovalApi api, TimeProvider time)
     private async Task<ApprovalState> CancelAsync(CancelArguments arguments, RequestContext<CallToolRequestParams> request, CancellationToken cancellationToken) =>
         await ShowAsync(await api.CancelAsync(arguments.Id, arguments.Reason, cancellationToken).ConfigureAwait(false), null, cancellationToken).ConfigureAwait(false);
 
-    /// <summary>Shows the result of a create or a wait. An approved request is read again, because it may have lapsed since.</summary>
+    /// <summary>Shows the result of a create or a wait. Unless a start follows, an approval is read again, in case it has lapsed.</summary>
     private async Task<ApprovalState> ShowCurrentAsync(Approval approval, ToolCall? call, CancellationToken cancellationToken)
     {
-        if (approval.Status == ApprovalStatus.Approved)
+        if (approval.Status == ApprovalStatus.Approved && !ApprovalState.Of(approval, call, api.PageOf(approval.Id)).MayProceed)
             approval = await api.GetAsync(approval.Id, cancellationToken).ConfigureAwait(false);
         return await ShowAsync(approval, call, cancellationToken).ConfigureAwait(false);
     }
@@ -138,25 +139,36 @@ public sealed class ApprovalTools(IApprovalApi api, TimeProvider time)
     private async Task<ApprovalState> ShowAsync(Approval approval, ToolCall? call, CancellationToken cancellationToken)
     {
         var state = ApprovalState.Of(approval, call, api.PageOf(approval.Id));
-        // An approval that may not be used yet is not told yet. Any other decision is, so that the key of its request asks anew.
-        if (state is { Status: "pending" } or { Status: "approved", MayProceed: false })
-            return state;
+        if (state.MayProceed)
+            return await StartAsync(state, call, cancellationToken).ConfigureAwait(false);
+        // A refusal is collected, so that the key of its request asks again.
+        if (approval.Status is ApprovalStatus.Rejected or ApprovalStatus.Cancelled)
+            await api.CollectAsync(state.Id, cancellationToken).ConfigureAwait(false);
+        return state;
+    }
+
+    private async Task<ApprovalState> StartAsync(ApprovalState approved, ToolCall? call, CancellationToken cancellationToken)
+    {
         try
         {
-            var isFirst = await api.CollectAsync(state.Id, cancellationToken).ConfigureAwait(false);
-            return isFirst || !state.MayProceed ? state : state with { MayProceed = false, Next = ToldBefore };
+            await api.StartAsync(approved.Id, StartLoop.NewRunKey(), cancellationToken).ConfigureAwait(false);
+            return approved;
         }
-        catch (RefusedException lapsed) when (lapsed.Code == ErrorCodes.Expired)
+        catch (RefusedException used) when (used.Code is ErrorCodes.AlreadyCollected or ErrorCodes.Forbidden)
         {
-            return await ShowLapsedAsync(state.Id, call, cancellationToken).ConfigureAwait(false);
+            return approved with { MayProceed = false, Next = ToldBefore };
+        }
+        catch (RefusedException lapsed) when (lapsed.IsLapse)
+        {
+            return await ShowLapsedAsync(approved.Id, call, cancellationToken).ConfigureAwait(false);
         }
         catch (RefusedException frozen) when (frozen is { Code: ErrorCodes.Frozen, Approval: { IsFrozen: true } held })
         {
-            return ApprovalState.Of(held, call, state.Url);
+            return ApprovalState.Of(held, call, approved.Url);
         }
     }
 
-    /// <summary>The server refuses an expired and a revoked approval with the same code, so the approval is read for the reason.</summary>
+    /// <summary>A wait reports every lapse with the same code, so the approval is read for the reason.</summary>
     private async Task<ApprovalState> ShowLapsedAsync(Guid id, ToolCall? call, CancellationToken cancellationToken)
     {
         var state = ApprovalState.Of(await api.GetAsync(id, cancellationToken).ConfigureAwait(false), call, api.PageOf(id));

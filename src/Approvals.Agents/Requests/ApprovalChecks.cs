@@ -10,6 +10,8 @@ internal static class ApprovalChecks
     public static async Task<Approval> EnsureApprovedAsync(this IApprovalApi api, Guid id, CancellationToken cancellationToken)
     {
         var current = await api.GetAsync(id, cancellationToken).ConfigureAwait(false);
-        return ApprovalCheck.RefusalOf(current) is { } refusal ? throw new RefusedException(refusal.Code, refusal.Message) : current;
+        if (ApprovalCheck.RefusalOf(current) is { } refusal)
+            throw new RefusedException(refusal.Code, refusal.Message) { Approval = current };
+        return current;
     }
 }

@@ -1,26 +1,29 @@
 using System.Collections.Concurrent;
 using Approvals.Client;
 using Approvals.Client.Contracts;
+using Approvals.Client.Starting;
 
 namespace Approvals.Agents.Requests;
 
 /// <summary>
-/// The ask-and-wait loop. It creates a request, waits for the decision and collects it. It asks again if the decision does not apply to the call.
-/// One instance can serve concurrent calls that use different keys.
+/// The ask-and-wait loop. It creates a request, waits for the decision and starts the call. It asks again if the decision does not apply
+/// to the call. One instance can serve concurrent calls that use different keys.
 /// </summary>
 /// <param name="withdrawalReason">The reason recorded on a request that is withdrawn because the agent stopped waiting.</param>
 /// <param name="withdrawalTimeout">How long a canceled call tries to withdraw its request.</param>
 public sealed class ApprovalLoop(IApprovalApi api, string withdrawalReason, TimeSpan withdrawalTimeout, TimeProvider time)
 {
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
+
     /// <summary>The requests whose decision no call has received, by idempotency key.</summary>
     private readonly ConcurrentDictionary<string, Task<Approval>> openRequests = new(StringComparer.Ordinal);
 
     /// <returns>
     /// A decided request that applies to the call, or a pending request if the wait strategy leaves it open. An approved request has just
-    /// passed the check, so the caller must act on it immediately.
+    /// been started or checked, so the caller must act on it immediately.
     /// </returns>
     /// <exception cref="RefusedException">
-    /// The approval has expired or was revoked, or the server refused an operation or did not respond.
+    /// The approval has lapsed or is frozen, or the server refused an operation or did not respond.
     /// </exception>
     public async Task<Approval> RunAsync(IGatedCall call, CancellationToken cancellationToken)
     {
@@ -37,23 +40,19 @@ public sealed class ApprovalLoop(IApprovalApi api, string withdrawalReason, Time
                 if (latest.Status == ApprovalStatus.Pending)
                     return latest;
 
-                var isTaken = call.ShouldCollect(latest) && !await api.CollectAsync(latest.Id, cancellationToken).ConfigureAwait(false);
+                var outcome = new RequestOutcome(latest, initial.Status == ApprovalStatus.Pending, isResumed);
+                var answer = await ConcludeAsync(call, outcome, cancellationToken).ConfigureAwait(false);
                 openRequests.TryRemove(draft.IdempotencyKey, out _);
-                // An approval covers one call, and another process can wait for the same request.
-                if (isTaken && latest.Status == ApprovalStatus.Approved)
-                    continue;
-                if (!call.Accepts(new RequestOutcome(latest, initial.Status == ApprovalStatus.Pending, isResumed)))
-                    continue;
-                return latest.Status == ApprovalStatus.Approved
-                    ? await api.EnsureApprovedAsync(latest.Id, cancellationToken).ConfigureAwait(false)
-                    : latest;
+                if (answer is not null)
+                    return answer;
             }
-            catch (RefusedException refused) when (refused.Code == ErrorCodes.Expired && creation.IsCompletedSuccessfully)
+            catch (RefusedException refused) when (refused.IsLapse && creation.IsCompletedSuccessfully)
             {
                 openRequests.TryRemove(draft.IdempotencyKey, out _);
-                // The server reports a revocation with the same code. The check throws the exact reason.
+                // A wait reports every lapse as an expiration. The check throws the exact reason.
                 var lapsed = await creation.ConfigureAwait(false);
-                await api.EnsureApprovedAsync(lapsed.Id, cancellationToken).ConfigureAwait(false);
+                if (refused.Code == ErrorCodes.Expired)
+                    await api.EnsureApprovedAsync(lapsed.Id, cancellationToken).ConfigureAwait(false);
                 throw;
             }
             catch (OperationCanceledException) when (call.WaitStrategy.WithdrawsOnCancellation)
@@ -76,12 +75,58 @@ public sealed class ApprovalLoop(IApprovalApi api, string withdrawalReason, Time
         return await call.WaitStrategy.WaitAsync(api, pending, time, cancellationToken).ConfigureAwait(false);
     }
 
+    /// <returns>Null if the loop must ask again.</returns>
+    private async Task<Approval?> ConcludeAsync(IGatedCall call, RequestOutcome outcome, CancellationToken cancellationToken)
+    {
+        var decided = outcome.Decided;
+        var isAccepted = call.Accepts(outcome);
+        if (isAccepted && decided.Status == ApprovalStatus.Approved)
+            return await StartAsync(call, decided, cancellationToken).ConfigureAwait(false);
+        // A refused start would not let the key ask again.
+        if (call.ShouldCollect(decided))
+            await api.CollectAsync(decided.Id, cancellationToken).ConfigureAwait(false);
+        return isAccepted ? decided : null;
+    }
+
+    /// <summary>Starts the call, or checks an approval that the call replays. It waits as long as its wait strategy allows.</summary>
+    /// <returns>Null if another process has used the approval.</returns>
+    private async Task<Approval?> StartAsync(IGatedCall call, Approval approved, CancellationToken cancellationToken)
+    {
+        var runKey = StartLoop.NewRunKey();
+        for (var attempt = 0; ; attempt++)
+        {
+            try
+            {
+                // The wait returns immediately for a cause that only the start knows.
+                if (attempt > 1)
+                    await Task.Delay(RetryDelay, time, cancellationToken).ConfigureAwait(false);
+                if (attempt > 0)
+                    await api.WaitAsync(approved.Id, call.WaitStrategy.TimeLeft(time), cancellationToken).ConfigureAwait(false);
+                return call.ShouldCollect(approved)
+                    ? await api.StartAsync(approved.Id, runKey, cancellationToken).ConfigureAwait(false)
+                    : await api.EnsureApprovedAsync(approved.Id, cancellationToken).ConfigureAwait(false);
+            }
+            catch (RefusedException used) when (used.Code == ErrorCodes.AlreadyCollected)
+            {
+                return null;
+            }
+            catch (RefusedException obstacle) when (obstacle.IsTemporary && call.WaitStrategy.TimeLeft(time) > TimeSpan.Zero)
+            {
+                if (obstacle.Approval is { } held && held.Hold != approved.Hold)
+                {
+                    approved = held;
+                    await call.OnPendingAsync(held).ConfigureAwait(false);
+                }
+            }
+        }
+    }
+
     private async Task TryWithdrawAsync(Task<Approval> creation, CancellationToken cancellationToken)
     {
         try
         {
             var approval = await creation.WaitAsync(cancellationToken).ConfigureAwait(false);
-            await api.CancelAsync(approval.Id, withdrawalReason, cancellationToken).ConfigureAwait(false);
+            await api.WithdrawAsync(approval.Id, withdrawalReason, cancellationToken).ConfigureAwait(false);
         }
         catch (Exception failure) when (failure is RefusedException or OperationCanceledException)
         {

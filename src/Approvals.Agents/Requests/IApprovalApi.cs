@@ -16,11 +16,15 @@ public interface IApprovalApi
     /// <param name="idempotencyKey">A repeat with the same key and body returns the approval of the first call, until its decision was collected.</param>
     Task<Approval> CreateAsync(JsonObject body, string idempotencyKey, CancellationToken cancellationToken);
 
+    /// <summary>Starts the approved action without waiting. It returns only if the action may start now.</summary>
+    /// <param name="runKey">Identifies the run. After a lost response, only a call with the same key can succeed.</param>
+    Task<Approval> StartAsync(Guid id, string runKey, CancellationToken cancellationToken);
+
     /// <summary>
-    /// Takes a decision, so that no other run acts on it too. Returns false when it was taken before, or is not for this caller. When no answer comes, it may
-    /// have been taken, and a further call returns false.
+    /// Takes a decision on which nothing acts, so that its key asks again. It also succeeds if the decision was taken before, or belongs
+    /// to another requester.
     /// </summary>
-    Task<bool> CollectAsync(Guid id, CancellationToken cancellationToken);
+    Task CollectAsync(Guid id, CancellationToken cancellationToken);
 
     /// <summary>Reads the current approval from the server. Its <see cref="Approval.EffectiveStatus"/> is set.</summary>
     Task<Approval> GetAsync(Guid id, CancellationToken cancellationToken);
@@ -29,6 +33,9 @@ public interface IApprovalApi
     Task<Approval> WaitAsync(Guid id, TimeSpan limit, CancellationToken cancellationToken);
 
     Task<Approval> CancelAsync(Guid id, string? reason, CancellationToken cancellationToken);
+
+    /// <summary>Cancels a request because the program that waits for it gives up.</summary>
+    Task<Approval> WithdrawAsync(Guid id, string reason, CancellationToken cancellationToken);
 
     /// <summary>The page on which people decide about this approval.</summary>
     string PageOf(Guid id);

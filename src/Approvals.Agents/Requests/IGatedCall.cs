@@ -11,10 +11,10 @@ public interface IGatedCall
     /// <summary>Returns the request to create or find. The loop calls this method before each attempt.</summary>
     RequestDraft NextDraft(CancellationToken cancellationToken);
 
-    /// <summary>Called before the loop waits for a pending request.</summary>
+    /// <summary>Called before the loop waits for a pending request or a frozen approval.</summary>
     Task OnPendingAsync(Approval pending);
 
-    /// <summary>Whether to collect the decision. After that, the same key creates a new request.</summary>
+    /// <summary>Whether to use up the decision, by starting or collecting it. After that, the same key creates a new request.</summary>
     bool ShouldCollect(Approval decided);
 
     /// <summary>Whether the decision applies to this call. If it does not, the loop asks again.</summary>

@@ -1,3 +1,4 @@
+using Approvals.Client;
 using Approvals.Client.Contracts;
 
 namespace Approvals.Agents.Requests;
@@ -16,7 +17,17 @@ public sealed class RefusedException(string code, string detail, IReadOnlyDictio
     /// <summary>True if no attempt of the call connected to the server.</summary>
     public bool NothingWasSent { get; init; }
 
-    /// <summary>The request that has the idempotency key, if that was used with another body; else null.</summary>
+    /// <summary>Whether waiting can resolve the refusal, as for a freeze or an outage.</summary>
+    public bool IsTemporary
+    {
+        get => field || IsOutcomeUnknown || Code == ErrorCodes.Frozen;
+        init;
+    }
+
+    /// <summary>Whether the approval has expired, was revoked or was erased.</summary>
+    public bool IsLapse => Code is ErrorCodes.Expired or ErrorCodes.Revoked or ErrorCodes.Erased;
+
+    /// <summary>The request that the refusal is about, such as the one that has a reused idempotency key; null if it is unknown.</summary>
     public Approval? Approval { get; init; }
 
     /// <summary>Whether the refusal names this field.</summary>
@@ -36,7 +47,7 @@ public sealed class RefusedException(string code, string detail, IReadOnlyDictio
         "not-found" => "Use an id that request_approval returned.",
         "already-decided" => "Call get_approval to read the decision.",
         "frozen" => "Do not proceed yet, and tell the user. To keep waiting, call the tool again with the same arguments.",
-        "revoked" => "Do not proceed, and do not request approval again unless the user asks you to.",
+        "revoked" or "erased" => "Do not proceed, and do not request approval again unless the user asks you to.",
         "expired" => "The approval has expired. Call request_approval again.",
         "idempotency-key-reused" => "Use a different idempotencyKey for each new request.",
         "rate-limited" => "Wait until the rate limit resets, then call the tool again with the same arguments.",

@@ -16,11 +16,16 @@ public abstract class WaitStrategy
 
     public abstract Task<Approval> WaitAsync(IApprovalApi api, Approval pending, TimeProvider time, CancellationToken cancellationToken);
 
+    /// <summary>How long the next wait may take if a freeze or an outage delays an approved call. Zero refuses the call.</summary>
+    public abstract TimeSpan TimeLeft(TimeProvider time);
+
     /// <summary>Waits once and leaves an undecided request open, so that the agent can retry the call.</summary>
     /// <param name="report">Sends a progress notification. Null if the client did not ask for progress.</param>
     public sealed class Once(TimeSpan limit, Func<ProgressNotificationValue, Task>? report) : WaitStrategy
     {
         public override bool WithdrawsOnCancellation => false;
+
+        public override TimeSpan TimeLeft(TimeProvider time) => TimeSpan.Zero;
 
         public override Task<Approval> WaitAsync(IApprovalApi api, Approval pending, TimeProvider time, CancellationToken cancellationToken)
         {
@@ -36,6 +41,8 @@ public abstract class WaitStrategy
         private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(5);
 
         public override bool WithdrawsOnCancellation => true;
+
+        public override TimeSpan TimeLeft(TimeProvider time) => PollLimit;
 
         public override async Task<Approval> WaitAsync(IApprovalApi api, Approval pending, TimeProvider time, CancellationToken cancellationToken)
         {
@@ -63,6 +70,12 @@ public abstract class WaitStrategy
     {
         public override bool WithdrawsOnCancellation => true;
 
+        public override TimeSpan TimeLeft(TimeProvider time)
+        {
+            var remaining = limit - time.GetElapsedTime(startedAt);
+            return remaining > TimeSpan.Zero ? remaining : TimeSpan.Zero;
+        }
+
         public override async Task<Approval> WaitAsync(IApprovalApi api, Approval pending, TimeProvider time, CancellationToken cancellationToken)
         {
             var approval = pending;
@@ -70,8 +83,8 @@ public abstract class WaitStrategy
             {
                 // A node that is shutting down returns the pending request immediately.
                 cancellationToken.ThrowIfCancellationRequested();
-                var remaining = limit - time.GetElapsedTime(startedAt);
-                if (remaining <= TimeSpan.Zero)
+                var remaining = TimeLeft(time);
+                if (remaining == TimeSpan.Zero)
                     return await WithdrawAsync(api, approval, cancellationToken).ConfigureAwait(false);
                 approval = await api.WaitAsync(approval.Id, remaining, cancellationToken).ConfigureAwait(false);
             }
@@ -84,7 +97,7 @@ public abstract class WaitStrategy
         {
             try
             {
-                var withdrawn = await api.CancelAsync(pending.Id, reason, cancellationToken).ConfigureAwait(false);
+                var withdrawn = await api.WithdrawAsync(pending.Id, reason, cancellationToken).ConfigureAwait(false);
                 if (pending.Hold is { Kind: "freeze" } freeze)
                     throw new RefusedException(ErrorCodes.Frozen, freeze.Describe());
                 return withdrawn;

@@ -18,11 +18,25 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
     /// <summary>The longest time that a timer of the runtime takes is a little more.</summary>
     private static readonly TimeSpan LongestTimer = TimeSpan.FromDays(49);
 
-    // Released versions store this reason and compare it, so its wording must not change.
-    public const string WithdrawalReason = "The command that waited for the decision has ended.";
-
     /// <summary>CI systems kill a command some seconds after they have asked it to end.</summary>
     public static readonly TimeSpan LongestExit = TimeSpan.FromSeconds(5);
+
+    private readonly long startedAt = TimeProvider.System.GetTimestamp();
+
+    /// <summary>Whether the caller starts the action next. The start is then the only check of the approval.</summary>
+    public bool IsFollowedByStart { get; init; }
+
+    /// <summary>What remains of the limit; null if there is none.</summary>
+    public TimeSpan? TimeLeft
+    {
+        get
+        {
+            if (limit is not { } total || total >= LongestTimer)
+                return null;
+            var remaining = total - TimeProvider.System.GetElapsedTime(startedAt);
+            return remaining > TimeSpan.Zero ? remaining : TimeSpan.Zero;
+        }
+    }
 
     /// <summary>Whether a signal withdraws the request, even without <c>--cancel-on-exit</c>.</summary>
     public bool CancelsOnSignal { get; init; }
@@ -33,17 +47,14 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
     public static Option<TimeSpan?> LimitOption() =>
         Duration.Option("--wait-for", "The maximum time to wait. If there is no decision by then, the command exits with 13.");
 
-    /// <summary>Whether the request was withdrawn because its command ended, and not by a person.</summary>
-    public static bool HasWithdrawn(Approval approval) =>
-        approval is { Status: ApprovalStatus.Cancelled, Decision.Reason: WithdrawalReason }
-            or { Revoked.Reason: WithdrawalReason, CollectedAt: null };
-
     /// <summary>The exit code for an approval that was read earlier. It is 0 only if the approval passes the check now.</summary>
     public static async Task<int> CodeAsync(ApprovalsClient client, Approval approval, CancellationToken cancellationToken) =>
         ExitCodes.Of(approval.Status == ApprovalStatus.Approved ? await CheckAsync(client, approval.Id, cancellationToken) : approval);
 
     /// <param name="approval">The approval as it was read or created.</param>
-    /// <returns>The approval when the wait ended, and the exit code. The code is 0 only if the approval has just passed the check.</returns>
+    /// <returns>
+    /// The approval when the wait ended, and the exit code. The code is 0 only if the check has just passed, or a start follows.
+    /// </returns>
     public async Task<(Approval Approval, int Code)> DecideAsync(Approval approval, CancellationToken cancellationToken)
     {
         approval = await WaitAndCheckAsync(approval, cancellationToken);
@@ -72,9 +83,14 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
         else
             session.Terminal.Tell(view);
         if (audience is not null && code == ExitCodes.Ok)
-            session.Print(parsed, (await client.RedeemAsync(approval.Id, audience, cancellationToken: cancellationToken)).Token);
+            session.Print(parsed, (await RedeemAsync(approval.Id, audience, cancellationToken)).Token);
         return code;
     }
+
+    private Task<ApprovalToken> RedeemAsync(Guid id, string tokenAudience, CancellationToken cancellationToken) => client.Starts.RunAsync(
+        id, () => client.TryRedeemAsync(id, tokenAudience, context: null, cancellationToken), Report, TimeLeft, cancellationToken);
+
+    private void Report(string line) => session.Terminal.Tell(HiddenCharacters.MarkLine(line));
 
     /// <returns>The current approval, even if it did not pass the check.</returns>
     private static async Task<Approval> CheckAsync(ApprovalsClient client, Guid id, CancellationToken cancellationToken)
@@ -100,9 +116,11 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
         {
             if (approval.IsWaiting || approval.IsFrozen)
                 approval = await WaitAsync(approval, stop.Token, cancellationToken);
-            if (approval.IsFrozen || approval.Status != ApprovalStatus.Approved)
+            if (approval.IsFrozen || approval.Status != ApprovalStatus.Approved || IsFollowedByStart)
                 return approval;
-            approval = await CheckAsync(client, approval.Id, cancellationToken);
+            var id = approval.Id;
+            approval = await client.Starts.RunAsync(
+                id, () => CheckAsync(client, id, cancellationToken), Report, TimeLeft, cancellationToken);
             if (!approval.IsFrozen)
                 return approval;
         }
@@ -121,8 +139,7 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
         session.Terminal.Tell($"Waiting for {awaited}{deadline}: {session.PageOf(pending.Id)}");
         try
         {
-            return await session.Terminal.WithProgressAsync(
-                "Waiting", () => client.WaitAndReportAsync(pending, line => session.Terminal.Tell(HiddenCharacters.MarkLine(line)), stop));
+            return await session.Terminal.WithProgressAsync("Waiting", () => client.WaitAndReportAsync(pending, Report, stop));
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
@@ -151,7 +168,7 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
         using var end = new CancellationTokenSource(LongestExit, session.Time);
         try
         {
-            var cancelled = await client.CancelAsync(pending.Id, WithdrawalReason, end.Token);
+            var cancelled = await client.WithdrawAsync(pending.Id, WithdrawalReasons.CommandEnded, end.Token);
             session.Terminal.Tell("The request was cancelled.");
             return cancelled;
         }
@@ -168,6 +185,7 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
 
     private static string ExplainLapse(Approval approval) => approval switch
     {
+        { IsErased: true } => "The approval was erased.",
         { EffectiveStatus: EffectiveStatus.Revoked } => "The approval was revoked.",
         { RestoredAt: not null } => "The approval has expired, and a restore may have lost its use. Check whether the action has run.",
         _ => "The approval has expired. Create a new request.",

@@ -23,7 +23,7 @@ internal static class RequestCreation
         {
             var approval = await SendAsync(key);
             // An earlier run had the same key, and withdrew its request when it was stopped. That is no answer for this one.
-            for (var next = key + "+"; DecisionWait.HasWithdrawn(approval); next += "+")
+            for (var next = key + "+"; approval.IsWithdrawn; next += "+")
                 approval = await SendAsync(next);
             if (approval.NotBefore < approval.CreatedAt)
                 session.Terminal.Tell("The start time is in the past, so it does not delay this request. Check its date and offset.");

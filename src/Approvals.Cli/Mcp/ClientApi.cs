@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Approvals.Agents.Requests;
 using Approvals.Client;
 using Approvals.Client.Contracts;
+using Approvals.Client.Starting;
 
 namespace Approvals.Cli.Mcp;
 
@@ -13,16 +14,18 @@ internal sealed class ClientApi(ApprovalsClient client, Uri address) : IToolGate
     public Task<Approval> CreateAsync(JsonObject body, string idempotencyKey, CancellationToken cancellationToken) =>
         CallAsync(() => client.CreateUntilCollectedAsync(body.Deserialize(ClientJson.Default.CreateApproval)!, idempotencyKey, cancellationToken));
 
-    public async Task<bool> CollectAsync(Guid id, CancellationToken cancellationToken)
+    public Task<Approval> StartAsync(Guid id, string runKey, CancellationToken cancellationToken) =>
+        CallAsync(() => client.StartNowAsync(id, runKey, cancellationToken));
+
+    public async Task CollectAsync(Guid id, CancellationToken cancellationToken)
     {
         try
         {
             await CallAsync(() => client.CollectAsync(id, null, cancellationToken)).ConfigureAwait(false);
-            return true;
         }
         catch (RefusedException refused) when (refused.Code is ErrorCodes.AlreadyCollected or ErrorCodes.Forbidden)
         {
-            return false;
+            // Nothing is left for this caller to collect.
         }
     }
 
@@ -45,6 +48,9 @@ internal sealed class ClientApi(ApprovalsClient client, Uri address) : IToolGate
 
     public Task<Approval> CancelAsync(Guid id, string? reason, CancellationToken cancellationToken) => CallAsync(() => client.CancelAsync(id, reason, cancellationToken));
 
+    public Task<Approval> WithdrawAsync(Guid id, string reason, CancellationToken cancellationToken) =>
+        CallAsync(() => client.WithdrawAsync(id, reason, cancellationToken));
+
     public Task CommentAsync(Guid id, string text, CancellationToken cancellationToken) =>
         CallAsync(() => client.CommentAsync(id, text, Guid.NewGuid().ToString("N"), cancellationToken));
 
@@ -64,6 +70,7 @@ internal sealed class ClientApi(ApprovalsClient client, Uri address) : IToolGate
             throw new RefusedException(refused.Code, refused.Problem?.Detail ?? refused.Message, refused.Problem?.Errors)
             {
                 IsOutcomeUnknown = refused.OutcomeUnknown,
+                IsTemporary = StartLoop.IsTemporary(refused),
                 NothingWasSent = refused.NothingWasSent,
                 Approval = refused.Problem?.Approval,
             };

@@ -7,9 +7,6 @@ namespace Approvals.Cli.Mcp;
 /// <param name="foregroundWait">The wait strategy unless the client runs the call as a background task.</param>
 internal sealed class GatedProxyCall(Question question, RequestDraft draft, WaitStrategy foregroundWait, TimeProvider time) : IGatedCall
 {
-    // Released versions store this reason and compare it, so its wording must not change.
-    public const string WithdrawalReason = "The agent that asked has ended.";
-
     private bool isInBackground = question.GoesOn;
 
     public WaitStrategy WaitStrategy => isInBackground ? new WaitStrategy.UntilDecided() : foregroundWait;
@@ -32,7 +29,7 @@ internal sealed class GatedProxyCall(Question question, RequestDraft draft, Wait
     public bool Accepts(RequestOutcome outcome) => !IsWithdrawnByProxy(outcome.Decided) && !IsStale(outcome);
 
     /// <summary>Another proxy process can wait for the same request, and withdraws the request when it exits.</summary>
-    private static bool IsWithdrawnByProxy(Approval decided) => decided is { Status: ApprovalStatus.Cancelled, Decision.Reason: WithdrawalReason };
+    private static bool IsWithdrawnByProxy(Approval decided) => decided.DecisionCode == ReasonCodes.Withdrawn;
 
     /// <summary>A decision that no call received by the deadline is stale, except that the process that asked still reports a refusal.</summary>
     private bool IsStale(RequestOutcome outcome) =>

@@ -23,7 +23,7 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
     /// <summary>A client that ends this process waits only for some seconds.</summary>
     private static readonly TimeSpan LongestEnd = TimeSpan.FromSeconds(4);
 
-    private readonly ApprovalLoop loop = new(api, GatedProxyCall.WithdrawalReason, Timeout.InfiniteTimeSpan, time);
+    private readonly ApprovalLoop loop = new(api, WithdrawalReasons.ProxyEnded, Timeout.InfiniteTimeSpan, time);
 
     /// <summary>The keys of the requests for which a call waits at the moment.</summary>
     private readonly ConcurrentDictionary<string, bool> waiting = new(StringComparer.Ordinal);
@@ -54,7 +54,7 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
             var call = new GatedProxyCall(question, new RequestDraft(body, key, contextHash), new WaitStrategy.Once(options.Wait, report), time);
             return Judge(question.Refused, contextHash, await loop.RunAsync(call, cancellationToken).ConfigureAwait(false));
         }
-        catch (RefusedException unusable) when (unusable.Code is ErrorCodes.Revoked or ErrorCodes.Frozen)
+        catch (RefusedException unusable) when (unusable.Code is ErrorCodes.Revoked or ErrorCodes.Erased or ErrorCodes.Frozen)
         {
             return new Verdict($"{question.Refused}: {unusable.Explanation}", null);
         }

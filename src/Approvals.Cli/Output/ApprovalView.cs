@@ -10,13 +10,15 @@ namespace Approvals.Cli.Output;
 /// <summary>What people read of approvals.</summary>
 internal static class ApprovalView
 {
+    private const string FrozenStatus = "Approved. New starts are frozen.";
+
     /// <summary>All that a person needs to decide, and what happened so far.</summary>
     /// <param name="page">The address at which people decide.</param>
     /// <param name="content">Null to show the context as JSON.</param>
     public static IRenderable Details(Approval approval, Uri page, RequestContent? content = null) => Format.Facts(
         ("Title", Format.Text(approval.Title)),
-        ("Status", new Text(StatusOf(approval), StyleOf(approval))),
-        ("Hold", Format.Text(approval.Hold?.Describe())),
+        ("Status", new Text(approval.IsFrozen ? FrozenStatus : StatusOf(approval), StyleOf(approval))),
+        ("Hold", Format.Text((approval.Hold ?? approval.StartHold)?.Describe())),
         ("Start time", Format.Text(Format.Time(approval.NotBefore))),
         ("Decision", Format.Text(approval.Decision is { } made ? DecisionWords.Of(made) : null)),
         ("Warnings", Lines(content?.Warnings ?? [])),
@@ -218,9 +220,9 @@ internal static class ApprovalView
 
     public static string WaitingOn(Approval approval) => approval switch
     {
+        { Status: not ApprovalStatus.Pending } => "",
         { Hold: { Ready: true, Kind: "freeze" } } => "the end of a freeze",
         { Hold.Ready: true } => "its start time",
-        { Status: not ApprovalStatus.Pending } => "",
         { Progress.Needs: { } sets } => string.Join(", or ", sets.Select(rules => string.Join(" and ", rules.Select(NeedOf)))),
         { Progress.WaitingOn: { Count: > 0 } names } => string.Join(", ", names),
         _ => "any approver",
@@ -279,8 +281,13 @@ internal static class ApprovalView
         _ => "rejected",
     };
 
-    private static EffectiveStatus EffectiveStatusOf(Approval approval) =>
-        approval.EffectiveStatus ?? ApprovalCheck.RecordedStatusOf(approval);
+    /// <summary>The server tells programs that a frozen approval is pending and an erased one revoked, to stop them.</summary>
+    private static EffectiveStatus EffectiveStatusOf(Approval approval)
+    {
+        if (approval.IsFrozen || approval.IsErased)
+            return EffectiveStatus.Approved;
+        return approval.EffectiveStatus ?? ApprovalCheck.RecordedStatusOf(approval);
+    }
 
     private static Style StyleOf(Approval approval) => EffectiveStatusOf(approval) switch
     {

@@ -7,13 +7,16 @@ using System.Text.Json.Nodes;
 using Approvals.Agents.ToolCalls;
 using Approvals.Cli.Output;
 using Approvals.Cli.Pins;
+using Approvals.Cli.Running.Ci;
 using Approvals.Client;
 using Approvals.Client.Contracts;
+using Approvals.Client.Starting;
+using Approvals.Client.Transport;
 using Approvals.Common.Text;
 
 namespace Approvals.Cli.Running;
 
-/// <summary>Checks the pins, collects and checks the approval, runs the command and reports the result.</summary>
+/// <summary>Checks the pins, starts the approved action on the server, runs the command and reports the result.</summary>
 internal sealed class ApprovedRun(Session session, ApprovalsClient client, Approval approval)
 {
     public const string TokenVariable = "APPROVALS_REDEEMED_TOKEN";
@@ -25,11 +28,22 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
 
     private static readonly TimeSpan LongestReport = TimeSpan.FromSeconds(10);
 
+    private readonly string runKey = StartLoop.NewRunKey();
+
+    /// <summary>Whether the server has recorded the start. No other run can then use the approval.</summary>
+    private bool isStarted;
+
     /// <summary>The audience of the token that the command gets; null if it gets none.</summary>
     public string? Audience { get; init; }
 
     /// <summary>The idempotency key that resumes the request.</summary>
     public required string Key { get; init; }
+
+    /// <summary>How long to wait for the end of a freeze or an outage; null for no limit.</summary>
+    public TimeSpan? Limit { get; init; }
+
+    /// <summary>Null outside CI.</summary>
+    public CiJobWatch? Job { get; init; }
 
     private string Remedy =>
         $"The approval has not been used. To use it, undo the change and repeat the command with --idempotency-key {Key}. "
@@ -39,7 +53,7 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
     public int Refuse(string? reason, int code)
     {
         if (reason is not null)
-            session.Terminal.Tell(HiddenCharacters.MarkLine(reason));
+            Tell(reason);
         session.Terminal.Tell($"The command did not run. See {session.PageOf(approval.Id)}");
         return code;
     }
@@ -48,41 +62,32 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
     /// <returns>The command's exit code if it ran.</returns>
     public async Task<int> RunAsync(string program, List<string> arguments, RunPins pins, CancellationToken cancellationToken)
     {
-        if (await FindLastingChangeAsync(pins, cancellationToken) is { } change)
-        {
-            session.Terminal.Tell(HiddenCharacters.MarkLine(change));
-            return Refuse(Remedy, ExitCodes.Expired);
-        }
-
+        var command = CreateCommand(program, arguments);
+        using var child = new ChildProcess(command, pins.Files.Input);
         try
         {
-            await client.CollectAsync(approval.Id, null, cancellationToken);
+            var change = await client.Starts.RunAsync(
+                approval.Id, () => TryStartAsync(command, pins, cancellationToken), Tell, Limit, cancellationToken);
+            return change is null ? await RunStartedAsync(child, cancellationToken) : await RefuseChangeAsync(change);
         }
         catch (ApprovalsException taken) when (taken.Code == ErrorCodes.AlreadyCollected)
         {
             return Refuse(AlreadyUsed, ExitCodes.Expired);
         }
-        catch (ApprovalsException frozen) when (frozen.Code == ErrorCodes.Frozen)
-        {
-            session.Terminal.Tell(HiddenCharacters.MarkLine(frozen.Message));
-            return Refuse($"To resume waiting, run the same command with --idempotency-key {Key}", ExitCodes.Pending);
-        }
-
-        new PinRecord(session.Environment, approval.Id).Delete();
-        // No other run can use the approval from here on, so approvers are also told if the command cannot start.
-        try
-        {
-            return await RunCollectedAsync(new ProcessStartInfo(program, arguments) { UseShellExecute = false }, pins, cancellationToken);
-        }
-        catch (ApprovalsException lapsed) when (lapsed.Code is ErrorCodes.Expired or ErrorCodes.Revoked)
+        catch (ApprovalsException lapsed) when (lapsed.Code is ErrorCodes.Expired or ErrorCodes.Revoked or ErrorCodes.Erased)
         {
             return Refuse(lapsed.Message, ExitCodes.Expired);
         }
-        catch (ApprovalsException failure)
+        catch (ApprovalsException failure) when (isStarted)
         {
-            return await AbandonAsync(session.Explain(failure), ExitCodes.Error);
+            return await AbandonAsync(session.Explain(failure), ExitCodes.OfRefusal(failure.Code));
         }
-        catch (OperationCanceledException)
+        catch (ApprovalsException obstacle) when (StartLoop.IsTemporary(obstacle))
+        {
+            var code = Exchange.CanRetry(obstacle) ? ExitCodes.Error : ExitCodes.Pending;
+            return Refuse($"To resume waiting, run the same command with --idempotency-key {Key}", code);
+        }
+        catch (OperationCanceledException) when (isStarted)
         {
             return await AbandonAsync("The run was interrupted.", ExitCodes.Interrupted);
         }
@@ -92,6 +97,46 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
             return await AbandonAsync($"The program could not be started: {cause}.", ExitCodes.Error);
         }
     }
+
+    private ProcessStartInfo CreateCommand(string program, List<string> arguments)
+    {
+        var command = new ProcessStartInfo(program, arguments) { UseShellExecute = false };
+        command.Environment["APPROVALS_ID"] = approval.Id.ToString();
+        command.Environment["APPROVALS_APPROVED_BY"] = string.Join(',', approval.Decision!.By);
+        command.Environment["APPROVALS_INPUTS"] = approval.Decision.Inputs is { ValueKind: JsonValueKind.Object } inputs
+            ? JsonText.Of(JsonObject.Create(inputs)!)
+            : "{}";
+        return command;
+    }
+
+    /// <summary>One attempt of the start loop, which repeats it after every wait.</summary>
+    /// <returns>A sentence about a change of the pins; null if the command may run now.</returns>
+    private async Task<string?> TryStartAsync(ProcessStartInfo command, RunPins pins, CancellationToken cancellationToken)
+    {
+        var change = await (isStarted ? pins.FindChangeAsync(cancellationToken) : FindLastingChangeAsync(pins, cancellationToken));
+        if (change is not null)
+            return change;
+        Job?.Check();
+        cancellationToken.ThrowIfCancellationRequested();
+        await client.Starts.TryStartAsync(approval.Id, runKey, cancellationToken);
+        isStarted = true;
+        new PinRecord(session.Environment, approval.Id).Delete();
+        if (Audience is null)
+            return null;
+        var redeemed = await client.TryRedeemAsync(approval.Id, Audience, approval.Context, cancellationToken);
+        command.Environment[TokenVariable] = redeemed.Token;
+        return null;
+    }
+
+    private async Task<int> RefuseChangeAsync(string change)
+    {
+        if (isStarted)
+            return await AbandonAsync(change, ExitCodes.Expired);
+        Tell(change);
+        return Refuse(Remedy, ExitCodes.Expired);
+    }
+
+    private void Tell(string line) => session.Terminal.Tell(HiddenCharacters.MarkLine(line));
 
     /// <summary>In a terminal, the user can undo a change and continue.</summary>
     private async Task<string?> FindLastingChangeAsync(RunPins pins, CancellationToken cancellationToken)
@@ -107,20 +152,8 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
         return null;
     }
 
-    private async Task<int> RunCollectedAsync(ProcessStartInfo start, RunPins pins, CancellationToken cancellationToken)
+    private async Task<int> RunStartedAsync(ChildProcess child, CancellationToken cancellationToken)
     {
-        start.Environment["APPROVALS_ID"] = approval.Id.ToString();
-        start.Environment["APPROVALS_APPROVED_BY"] = string.Join(',', approval.Decision!.By);
-        start.Environment["APPROVALS_INPUTS"] = approval.Decision.Inputs is { ValueKind: JsonValueKind.Object } inputs
-            ? JsonText.Of(JsonObject.Create(inputs)!)
-            : "{}";
-        if (Audience is not null)
-            start.Environment[TokenVariable] = (await client.RedeemAsync(approval.Id, Audience, approval.Context, cancellationToken)).Token;
-        using var child = new ChildProcess(start, pins.Files.Input);
-        await client.EnsureApprovedAsync(approval.Id, cancellationToken);
-        // That check may have waited for the server to restart.
-        if (await pins.FindChangeAsync(cancellationToken) is { } lateChange)
-            return await AbandonAsync(lateChange, ExitCodes.Expired);
         cancellationToken.ThrowIfCancellationRequested();
         if (!session.Signals.TryRedirect(child.Receive))
             throw new OperationCanceledException();
@@ -131,6 +164,7 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
         return code;
     }
 
+    /// <summary>Tells the approvers too, because the approval is used up.</summary>
     private async Task<int> AbandonAsync(string reason, int code)
     {
         Refuse(reason, code);

@@ -130,13 +130,22 @@ internal sealed class RunCommand(Session session)
             StartDelay = options.StartDelayOf(parsed),
             CancelsOnExit = parsed.GetValue(cancelsOnExit),
         };
-        var (approval, code, refusal) = await asking.AskAsync(request, pinned.NotIn(request.Context!.Value), cancellationToken);
-        var run = new ApprovedRun(session, client, approval) { Audience = parsed.GetValue(audience), Key = asking.Key };
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        await using var parent = asking.CancelsOnExit ? ParentProcess.OnEnd(stop.Cancel) : null;
+        await using var job = CiFacts.IsInCi(session.Environment) && session.Terminal.HasProcessInput ? new CiJobWatch(stop.Cancel) : null;
+        var (approval, code, refusal) = await asking.AskAsync(request, pinned.NotIn(request.Context!.Value), stop.Token);
+        var run = new ApprovedRun(session, client, approval)
+        {
+            Audience = parsed.GetValue(audience),
+            Key = asking.Key,
+            Limit = asking.TimeLeft,
+            Job = job,
+        };
         if (code != ExitCodes.Ok)
             return run.Refuse(refusal, code);
         if (!additions.AreIn(approval.Context))
             return run.Refuse("The approved request does not contain this command and its pinned files.", ExitCodes.Error);
-        return await run.RunAsync(program, line[1..], pinned, cancellationToken);
+        return await run.RunAsync(program, line[1..], pinned, stop.Token);
     }
 
     /// <summary>The parser also assigns unknown words before <c>--</c> to the argument, so a typo would become the command.</summary>

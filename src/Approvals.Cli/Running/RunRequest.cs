@@ -20,19 +20,19 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
 
     public TimeSpan? Limit { get; init; }
 
+    /// <summary>What remains of <see cref="Limit"/> after the decision.</summary>
+    public TimeSpan? TimeLeft { get; private set; }
+
     public TimeSpan? StartDelay { get; init; }
 
     public bool CancelsOnExit { get; init; }
 
     /// <param name="digests">See <see cref="RunPins.NotIn"/>.</param>
-    /// <returns>The exit code is 0 if the command may run. Otherwise the refusal says why, unless that has been printed.</returns>
+    /// <returns>The exit code is 0 if the request is approved. Otherwise the refusal says why, unless that has been printed.</returns>
     public async Task<(Approval Approval, int Code, string? Refusal)> AskAsync(
         CreateApproval request, Dictionary<string, string> digests, CancellationToken cancellationToken)
     {
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        await using var parent = CancelsOnExit ? ParentProcess.OnEnd(stop.Cancel) : null;
-        await using var job = CiFacts.IsInCi(session.Environment) && session.Terminal.HasProcessInput ? new CiJobWatch(stop.Cancel) : null;
-        var created = await RequestCreation.CreateAsync(session, request, CreateAsync, Key, mayWithdraw: true, stop.Token);
+        var created = await RequestCreation.CreateAsync(session, request, CreateAsync, Key, mayWithdraw: true, cancellationToken);
         if (CiFacts.IsInCi(session.Environment) && !NamesPerson(created))
             session.Terminal.Tell(RunStarters.NobodyExcluded);
         if (created.CollectedAt is not null)
@@ -46,13 +46,13 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
         var wait = new DecisionWait(session, client, Limit, CancelsOnExit)
         {
             CancelsOnSignal = true,
+            IsFollowedByStart = true,
             HowToResume = $"To resume waiting, run the same command with --idempotency-key {Key}",
         };
         try
         {
-            var (approval, code) = await wait.DecideAsync(created, stop.Token);
-            job?.Check();
-            stop.Token.ThrowIfCancellationRequested();
+            var (approval, code) = await wait.DecideAsync(created, cancellationToken);
+            TimeLeft = wait.TimeLeft;
             if (approval.Status is not (ApprovalStatus.Rejected or ApprovalStatus.Cancelled))
                 return (approval, code, code == ExitCodes.Pending ? null : ApprovalCheck.RefusalOf(approval)?.Message);
             record.Delete();
@@ -99,9 +99,9 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
     private async Task<Approval> WithdrawAsync(Approval earlier, CancellationToken cancellationToken) => earlier.EffectiveStatus switch
     {
         EffectiveStatus.Pending when !earlier.IsFrozen =>
-            await client.CancelAsync(earlier.Id, DecisionWait.WithdrawalReason, cancellationToken),
+            await client.WithdrawAsync(earlier.Id, WithdrawalReasons.CommandEnded, cancellationToken),
         EffectiveStatus.Approved or EffectiveStatus.Pending =>
-            await client.RevokeAsync(earlier.Id, DecisionWait.WithdrawalReason, cancellationToken),
+            await client.WithdrawApprovedAsync(earlier.Id, WithdrawalReasons.CommandEnded, cancellationToken),
         _ => earlier,
     };
 }

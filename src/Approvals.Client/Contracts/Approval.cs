@@ -39,9 +39,27 @@ public sealed record Approval
     /// <summary>Whether the request was approved before a freeze that keeps its action from starting.</summary>
     internal bool IsFrozen => Status == ApprovalStatus.Approved && (IsWaiting || StartHold is not null);
 
-    /// <summary>Whether a wait for the decision continues: the request is pending, or a freeze holds its unused approval.</summary>
+    /// <summary>Whether a wait for the decision continues: the request is pending, or a freeze covers its approval.</summary>
     internal bool IsWaiting => Status == ApprovalStatus.Pending
         || (Status == ApprovalStatus.Approved && EffectiveStatus == Contracts.EffectiveStatus.Pending);
+
+    /// <summary>Whether the approval stopped being valid because it was erased. The server then calls it revoked.</summary>
+    internal bool IsErased =>
+        EffectiveStatus == Contracts.EffectiveStatus.Revoked && Revoked is null && Context.ValueKind == JsonValueKind.Null;
+
+    /// <summary>Whether a waiting program cancelled the request, or revoked its unused approval. Neither is a person's answer.</summary>
+    internal bool IsWithdrawn
+    {
+        get
+        {
+            if (Revoked is null)
+                return DecisionCode == ReasonCodes.Withdrawn;
+            return CollectedAt is null && (Revoked.ReasonCode ?? OlderServers.ReasonCodeOf(Revoked)) == ReasonCodes.Withdrawn;
+        }
+    }
+
+    /// <summary>The decision's reason code, even if an earlier version recorded the decision.</summary>
+    internal string? DecisionCode => Decision is null ? null : Decision.ReasonCode ?? OlderServers.ReasonCodeOf(Decision);
 
     /// <summary>One line of 1 to 200 characters; <c>(erased)</c> after the approval was erased.</summary>
     public required string Title { get; init; }

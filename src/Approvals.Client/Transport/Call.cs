@@ -25,6 +25,12 @@ internal sealed record Call(HttpMethod Method, string Path, byte[]? Body = null,
     /// </summary>
     public bool MayHaveBeenSent { get; set; } = Body is null;
 
+    /// <summary>One of <see cref="Contracts.ReasonCodes"/>. It is a header, because older servers refuse unknown fields.</summary>
+    public string? ReasonCode { get; init; }
+
+    /// <summary>Throws an <see cref="ApprovalsException"/> for a successful response that must not be accepted.</summary>
+    public Action<HttpResponseMessage>? Verify { get; init; }
+
     public static Call Get(string path) => new(HttpMethod.Get, path);
 
     public static Call Post(string path, string? key = null) => new(HttpMethod.Post, path, null, key is null ? NewKey() : Checked(key));
@@ -42,6 +48,8 @@ internal sealed record Call(HttpMethod Method, string Path, byte[]? Body = null,
         request.Headers.Accept.Add(new MediaTypeWithQualityHeaderValue("application/json"));
         if (IdempotencyKey is not null)
             request.Headers.Add("Idempotency-Key", IdempotencyKey);
+        if (ReasonCode is not null)
+            request.Headers.Add("Approval-Reason-Code", ReasonCode);
         if (Body is not null)
             request.Content = new WatchedBody(this, Body) { Headers = { ContentType = new MediaTypeHeaderValue("application/json") } };
         return request;

@@ -22,7 +22,7 @@ internal sealed class DecisionWaits(HttpClient http, Exchange exchange, Approval
         return decided;
     }
 
-    /// <summary>The server does not hold the poll for a used approval, so it is repeated until the freeze has ended.</summary>
+    /// <summary>Server 0.5.0 does not hold the poll for a used approval, so it is repeated until the freeze has ended.</summary>
     public async Task<Approval> RunUntilStartAsync(Guid id, Action<Hold?>? onHold, CancellationToken cancellationToken)
     {
         var backoff = new Backoff(options);
@@ -31,6 +31,7 @@ internal sealed class DecisionWaits(HttpClient http, Exchange exchange, Approval
             var decided = await RunAsync(id, onHold, cancellationToken).ConfigureAwait(false);
             if (decided.StartHold is null)
                 return decided;
+            onHold?.Invoke(decided.StartHold);
             await Task.Delay(backoff.Next(null), options.Time, cancellationToken).ConfigureAwait(false);
         }
     }
@@ -47,7 +48,7 @@ internal sealed class DecisionWaits(HttpClient http, Exchange exchange, Approval
             Interlocked.Decrement(ref polls);
         }
 
-        return await streamWaits.RunAsync(id, cancellationToken).ConfigureAwait(false);
+        return await streamWaits.RunAsync(id, onHold, cancellationToken).ConfigureAwait(false);
     }
 }
 
@@ -81,6 +82,8 @@ internal sealed class LongPoll(Exchange exchange, ApprovalsClientOptions options
             }
             catch (ApprovalsException failure) when (Exchange.CanRetry(failure) || failure.Code == ErrorCodes.Frozen)
             {
+                if (failure.Problem?.Approval?.Hold is { } freeze)
+                    onHold?.Invoke(freeze);
                 retryAfter = failure.RetryAfter;
             }
 

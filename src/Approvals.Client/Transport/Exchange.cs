@@ -15,6 +15,9 @@ internal sealed class Exchange(HttpClient http, ApprovalsClientOptions options)
     /// <summary>The 64 bytes of a signature by ES256, in base64url.</summary>
     private const int SignatureLength = 86;
 
+    private static readonly ProductInfoHeaderValue Product =
+        new("approvals-dotnet", typeof(Exchange).Assembly.GetName().Version!.ToString(3));
+
     private readonly TokenGrace grace = new(options.Time);
 
     /// <summary>True if the server has accepted a token since it last refused one.</summary>
@@ -124,7 +127,7 @@ internal sealed class Exchange(HttpClient http, ApprovalsClientOptions options)
         request.VersionPolicy = http.DefaultVersionPolicy;
         // Without a User-Agent, the server assumes a client that predates freezes.
         if (!http.DefaultRequestHeaders.NonValidated.Contains("User-Agent"))
-            request.Headers.UserAgent.Add(new ProductInfoHeaderValue("approvals-dotnet", null));
+            request.Headers.UserAgent.Add(Product);
         if (token is not null)
             request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
         var response = await http.SendAsync(request, cancellationToken).ConfigureAwait(false);
@@ -275,8 +278,10 @@ internal sealed class Exchange(HttpClient http, ApprovalsClientOptions options)
 
     /// <summary>
     /// Whether the same request may succeed later: no answer, 5xx, 429, 408, an equal request in progress, or a recent token fault.
+    /// A 408 with a code is not a transport failure: it tells the start loop to wait.
     /// </summary>
     public static bool CanRetry(ApprovalsException failure) =>
-        failure.OutcomeUnknown || failure.Status is HttpStatusCode.TooManyRequests or HttpStatusCode.RequestTimeout
+        failure.OutcomeUnknown || failure.Status is HttpStatusCode.TooManyRequests
+        || (failure.Status == HttpStatusCode.RequestTimeout && failure.Problem?.Code is null)
         || failure.Code == "in-flight" || failure.IsWithinTokenGrace;
 }

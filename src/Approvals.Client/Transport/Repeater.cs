@@ -9,6 +9,8 @@ namespace Approvals.Client.Transport;
 /// </summary>
 internal sealed class Repeater(Exchange exchange, ApprovalsClientOptions options)
 {
+    public Action<ApprovalsException>? OnFirstRetry { get; init; }
+
     public async Task<T> SendAsync<T>(Call call, JsonTypeInfo<T> json, CancellationToken cancellationToken)
     {
         var body = await SendAsync(call, cancellationToken).ConfigureAwait(false);
@@ -24,10 +26,13 @@ internal sealed class Repeater(Exchange exchange, ApprovalsClientOptions options
             try
             {
                 using var response = await exchange.SendAsync(call, cancellationToken).ConfigureAwait(false);
+                call.Verify?.Invoke(response);
                 return await response.Content.ReadAsByteArrayAsync(cancellationToken).ConfigureAwait(false);
             }
             catch (ApprovalsException failure) when (attempt < options.MaxAttempts && Exchange.CanRetry(failure) && !(failure.RetryAfter > options.MaxRetryAfter))
             {
+                if (attempt == 1)
+                    OnFirstRetry?.Invoke(failure);
                 await PauseAsync(backoff, failure, cancellationToken).ConfigureAwait(false);
             }
         }

@@ -1,27 +1,67 @@
 using System.Collections.Concurrent;
+using Approvals.Client.Starting;
 
 namespace Approvals.Client.Workflows;
 
-/// <summary>Asks the handlers whether granted approvals are still valid, and collects them for the run.</summary>
+/// <summary>Asks the handlers whether granted approvals are still valid, and starts jobs under them.</summary>
 internal sealed class ApprovalChecks(
     IReadOnlyDictionary<string, IJobHandler> handlers, RunJournal journal, Action<Job, string> report, CancellationToken stop)
 {
     private const int MaxCheckPasses = 3;
 
-    /// <summary>If concurrent checks take longer, as in an outage, the first answer can be outdated when the last arrives.</summary>
+    /// <summary>If concurrent checks take longer, the first answer can be outdated when the last arrives.</summary>
     private static readonly TimeSpan MaxCheckAge = TimeSpan.FromSeconds(2);
 
-    /// <summary>The runs of the approval jobs whose approvals this process has collected.</summary>
-    private readonly ConcurrentDictionary<Task<JobResult>, bool> collected = new();
+    /// <summary>The runs of the approval jobs under which this process has started a job.</summary>
+    private readonly ConcurrentDictionary<Task<JobResult>, bool> used = new();
 
-    public bool IsUnused(GrantedApproval approval) => !collected.ContainsKey(approval.Run);
+    public bool IsUnused(GrantedApproval approval) => !used.ContainsKey(approval.Run);
 
-    public async Task<List<ApprovalLapse>> CheckAsync(List<GrantedApproval> approvals)
+    public Task<List<ApprovalLapse>> CheckAsync(List<GrantedApproval> approvals) => FindLapsesAsync(approvals, TryCheckAsync);
+
+    /// <summary>Repeats the start of every approval with the run's key.</summary>
+    /// <returns>An empty list if the job may start now.</returns>
+    public async Task<List<ApprovalLapse>> StartAsync(List<GrantedApproval> approvals)
+    {
+        var unused = approvals.FindAll(IsUnused);
+        // No approval is used up for a job that has changed, or that another approval stops.
+        if (approvals.Exists(approval => approval.Change is not null) || (unused.Count > 0 && approvals.Count > 1))
+        {
+            var stopping = await CheckAsync(approvals).ConfigureAwait(false);
+            if (stopping.Count > 0)
+                return stopping;
+        }
+
+        // Of two runs that share their approvals, the run that takes the first takes them all.
+        if (unused.Count > 1 && await TryStartAsync(unused[0]).ConfigureAwait(false) is { } lapse)
+            return [lapse];
+        var invalid = await FindLapsesAsync(approvals, TryStartAsync).ConfigureAwait(false);
+        if (invalid.Count > 0)
+            return invalid;
+        foreach (var approval in unused)
+            used[approval.Run] = true;
+        return [];
+    }
+
+    /// <summary>Waits until a temporary lapse may have ended.</summary>
+    /// <param name="waits">The earlier waits of the same job, by approval ID.</param>
+    /// <returns>Null unless the wait failed.</returns>
+    public Task<JobResult?> WaitAsync(ApprovalLapse lapse, Dictionary<Guid, StartWait> waits)
+    {
+        var approval = lapse.Approval;
+        var id = ApprovalOutput.Of(approval.Result).ApprovalId;
+        if (!waits.TryGetValue(id, out var wait))
+            wait = waits[id] = HandlerOf(approval).CreateWait(approval.Result, line => report(approval.Job, $"approval {id}: {line}"));
+        return HandlerOf(approval).WaitAsync(wait, lapse.Failure.Obstacle!, stop);
+    }
+
+    private static async Task<List<ApprovalLapse>> FindLapsesAsync(
+        List<GrantedApproval> approvals, Func<GrantedApproval, Task<ApprovalLapse?>> findLapse)
     {
         for (var pass = 1; ; pass++)
         {
             var startedAt = TimeProvider.System.GetTimestamp();
-            var checks = await Task.WhenAll(approvals.Select(FindLapseAsync)).ConfigureAwait(false);
+            var checks = await Task.WhenAll(approvals.Select(findLapse)).ConfigureAwait(false);
             var invalid = checks.OfType<ApprovalLapse>().ToList();
             var isFresh = approvals.Count < 2 || TimeProvider.System.GetElapsedTime(startedAt) < MaxCheckAge;
             if (invalid.Count > 0 || isFresh || pass == MaxCheckPasses)
@@ -29,42 +69,21 @@ internal sealed class ApprovalChecks(
         }
     }
 
-    /// <summary>Collects the approvals that have passed their check, and checks them again if that needed a call.</summary>
-    public async Task<List<ApprovalLapse>> CollectAsync(List<GrantedApproval> approvals)
-    {
-        var unused = approvals.FindAll(IsUnused);
-        if (unused.Count == 0)
-            return [];
-        foreach (var approval in unused)
-        {
-            var refusal = await HandlerOf(approval).CollectAsync(approval.Result, journal.Collector, stop).ConfigureAwait(false);
-            if (refusal is not null)
-                return [new ApprovalLapse(approval, refusal, "another run has used the approval")];
-        }
-
-        var invalid = await CheckAsync(approvals).ConfigureAwait(false);
-        if (invalid.Count > 0)
-            return invalid;
-        foreach (var approval in unused)
-            collected[approval.Run] = true;
-        return [];
-    }
-
-    /// <inheritdoc cref="IExpiringJobHandler.WaitForStartAsync"/>
-    public Task<JobResult?> WaitForStartAsync(ApprovalLapse frozen)
-    {
-        var approval = frozen.Approval;
-        report(approval.Job, $"approval {ApprovalOutput.Of(approval.Result).ApprovalId}: {frozen.Failure.Reason}");
-        return HandlerOf(approval).WaitForStartAsync(approval.Result, stop);
-    }
-
-    private async Task<ApprovalLapse?> FindLapseAsync(GrantedApproval approval)
+    private async Task<ApprovalLapse?> TryCheckAsync(GrantedApproval approval)
     {
         var failure = await HandlerOf(approval).CheckAsync(approval.Result, stop).ConfigureAwait(false);
         // An approval of other values is requested again like an expired one. A revocation still stops the job.
         if (failure is null or { ErrorCode: ErrorCodes.Frozen } && approval.Change is not null)
             failure = JobResult.Failure("An approved output or command has changed.") with { ErrorCode = ErrorCodes.Expired };
         return failure is null ? null : new ApprovalLapse(approval, failure, approval.Change ?? ApprovalLapse.Expiration);
+    }
+
+    private async Task<ApprovalLapse?> TryStartAsync(GrantedApproval approval)
+    {
+        if (await HandlerOf(approval).StartAsync(approval.Result, journal.Collector, stop).ConfigureAwait(false) is not { } failure)
+            return null;
+        var cause = failure.ErrorCode == ErrorCodes.AlreadyCollected ? "another run has used the approval" : ApprovalLapse.Expiration;
+        return new ApprovalLapse(approval, failure, cause);
     }
 
     private IExpiringJobHandler HandlerOf(GrantedApproval approval) => (IExpiringJobHandler)handlers[approval.Job.Type];

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using Approvals.Client.Ci;
 using Approvals.Client.Contracts;
+using Approvals.Client.Starting;
 using Approvals.Domain.Json;
 
 namespace Approvals.Client.Workflows;
@@ -102,9 +103,6 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
         for (var renewals = 0; ; renewals++)
         {
             var result = await DecideAsync(requests, run, cancellationToken).ConfigureAwait(false);
-            // A freeze began after the decision. The key finds the same approval, and the job waits for it.
-            if (result.ErrorCode == ErrorCodes.Frozen && renewals < RequiredApprovals.MaxRenewals)
-                continue;
             if (result.ErrorCode is not (ErrorCodes.Expired or ErrorCodes.AlreadyCollected))
                 return result;
             var hasExpired = result.ErrorCode == ErrorCodes.Expired;
@@ -116,51 +114,32 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
         }
     }
 
-    async Task<JobResult?> IExpiringJobHandler.CheckAsync(JobResult result, CancellationToken cancellationToken)
-    {
-        var current = await CheckAsync(ApprovalOutput.Of(result).ApprovalId, cancellationToken).ConfigureAwait(false);
-        return current.Status == JobStatus.Succeeded ? null : current;
-    }
+    Task<JobResult?> IExpiringJobHandler.CheckAsync(JobResult result, CancellationToken cancellationToken) =>
+        FindFailureAsync(client.Starts.TryCheckAsync(ApprovalOutput.Of(result).ApprovalId, cancellationToken));
 
-    async Task<JobResult?> IExpiringJobHandler.WaitForStartAsync(JobResult result, CancellationToken cancellationToken)
+    Task<JobResult?> IExpiringJobHandler.StartAsync(JobResult result, string runKey, CancellationToken cancellationToken) =>
+        FindFailureAsync(client.Starts.TryStartAsync(ApprovalOutput.Of(result).ApprovalId, runKey, cancellationToken));
+
+    StartWait IExpiringJobHandler.CreateWait(JobResult result, Action<string> report) =>
+        client.Starts.CreateWait(ApprovalOutput.Of(result).ApprovalId, report);
+
+    async Task<JobResult?> IExpiringJobHandler.WaitAsync(StartWait wait, ApprovalsException obstacle, CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, CiJob?.Cancelled ?? CancellationToken.None);
         try
         {
-            await client.WaitForStartAsync(ApprovalOutput.Of(result).ApprovalId, stop.Token).ConfigureAwait(false);
+            await wait.WaitAsync(obstacle, stop.Token).ConfigureAwait(false);
             CiJob?.Check();
             stop.Token.ThrowIfCancellationRequested();
             return null;
         }
         catch (ApprovalsException refusal)
         {
-            return refusal.Code == ErrorCodes.Expired ? null : JobResult.Of(refusal);
+            return JobResult.Of(refusal);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
             return JobResult.Failure("The CI job was cancelled.");
-        }
-    }
-
-    Task<JobResult?> IExpiringJobHandler.CollectAsync(JobResult result, string collector, CancellationToken cancellationToken) =>
-        CollectAsync(ApprovalOutput.Of(result).ApprovalId, collector, cancellationToken);
-
-    private async Task<JobResult?> CollectAsync(Guid id, string collector, CancellationToken cancellationToken)
-    {
-        try
-        {
-            await client.CollectAsync(id, collector, cancellationToken).ConfigureAwait(false);
-            return null;
-        }
-        catch (ApprovalsException refusal) when (refusal.Code == ErrorCodes.Expired || refusal.Status == HttpStatusCode.NotFound)
-        {
-            // The check that follows fails too, unless the server is older than 0.1.0 and has no such route.
-            return null;
-        }
-        catch (ApprovalsException refusal)
-        {
-            var failure = JobResult.Of(refusal);
-            return failure with { Reason = $"The approval could not be collected: {failure.Reason}" };
         }
     }
 
@@ -179,20 +158,10 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
             }
 
             if (approval.IsWaiting || approval.IsFrozen)
-                approval = await client.WaitAndReportAsync(approval, run.Report, needed.Token).ConfigureAwait(false);
+                approval = await WaitForDecisionAsync(approval, run, needed.Token).ConfigureAwait(false);
             if (approval.Status != ApprovalStatus.Approved)
                 return JobResult.Failure(ApprovalCheck.DescribeDecision(approval), OutputOf(approval));
-            CiJob?.Check();
-            CiJob?.Cancelled.ThrowIfCancellationRequested();
-            if (run.Scope is { IsCollectedLater: false } scope
-                && await CollectAsync(approval.Id, scope.Collector, cancellationToken).ConfigureAwait(false) is { } refusal)
-            {
-                return refusal;
-            }
-        }
-        catch (ApprovalsException lapsed) when (approval is not null && lapsed.Code == ErrorCodes.Expired)
-        {
-            // The wait reports a revocation with the same code. The check distinguishes them.
+            return await ConfirmAsync(approval.Id, run, needed.Token, cancellationToken).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (CiJob is not null && stop.IsCancellationRequested)
         {
@@ -205,10 +174,46 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
         {
             if (approval is not null)
                 await requests.WithdrawAsync(approval.Id).ConfigureAwait(false);
-            return new JobResult(JobStatus.Skipped, JobRequests.WithdrawalReason);
+            return new JobResult(JobStatus.Skipped, WithdrawalReasons.UnneededByWorkflow);
+        }
+    }
+
+    /// <returns>The decided request, even if its approval has lapsed.</returns>
+    private async Task<Approval> WaitForDecisionAsync(Approval waiting, JobRun run, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await client.WaitAndReportAsync(waiting, run.Report, cancellationToken).ConfigureAwait(false);
+        }
+        catch (ApprovalsException lapsed) when (lapsed.Code == ErrorCodes.Expired)
+        {
+            // The wait has one code for every lapse. The check or start that follows reports the exact reason.
+            return waiting with { Status = ApprovalStatus.Approved };
+        }
+    }
+
+    /// <summary>Checks the approval. If the orchestrator starts no job under it, this starts it instead, so that it is used once.</summary>
+    /// <param name="needed">Ends a wait for a freeze or for the server.</param>
+    private async Task<JobResult> ConfirmAsync(Guid id, JobRun run, CancellationToken needed, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var confirmed = await client.Starts.RunAsync(id, AttemptAsync, run.Report, limit: null, needed).ConfigureAwait(false);
+            return JobResult.Success(OutputOf(confirmed));
+        }
+        catch (ApprovalsException refusal)
+        {
+            return FailureOf(refusal);
         }
 
-        return await CheckAsync(approval!.Id, cancellationToken).ConfigureAwait(false);
+        Task<Approval> AttemptAsync()
+        {
+            CiJob?.Check();
+            CiJob?.Cancelled.ThrowIfCancellationRequested();
+            return run.Scope is { IsCollectedLater: false } scope
+                ? client.Starts.TryStartAsync(id, scope.Collector, cancellationToken)
+                : client.Starts.TryCheckAsync(id, cancellationToken);
+        }
     }
 
     /// <summary>In CI, a create call outlasts the cancellation briefly, because its response identifies the request to cancel.</summary>
@@ -222,19 +227,27 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
         return await requests.CreateAsync(creation.Token).ConfigureAwait(false);
     }
 
-    private async Task<JobResult> CheckAsync(Guid id, CancellationToken cancellationToken)
+    private static async Task<JobResult?> FindFailureAsync(Task<Approval> attempt)
     {
         try
         {
-            return JobResult.Success(OutputOf(await client.EnsureApprovedAsync(id, cancellationToken).ConfigureAwait(false)));
+            await attempt.ConfigureAwait(false);
+            return null;
         }
         catch (ApprovalsException refusal)
         {
-            var failure = JobResult.Of(refusal);
-            return refusal.Problem?.Approval is { Decision: not null } decided
-                ? failure with { Output = OutputOf(decided) }
-                : failure with { Reason = $"The approval could not be checked: {failure.Reason}" };
+            return FailureOf(refusal);
         }
+    }
+
+    private static JobResult FailureOf(ApprovalsException refusal)
+    {
+        var failure = JobResult.Of(refusal);
+        if (refusal.Problem?.Approval is { Decision: not null } decided)
+            return failure with { Output = OutputOf(decided) };
+        if (refusal.Code == ErrorCodes.Erased)
+            return failure;
+        return failure with { Reason = $"The approval could not be checked: {failure.Reason}" };
     }
 
     private static JsonElement OutputOf(Approval decided) => ToJson(ApprovalOutput.From(decided));

@@ -1,6 +1,6 @@
 namespace Approvals.Client.Workflows;
 
-/// <summary>An approval that did not pass its check.</summary>
+/// <summary>An approval that did not pass its check or its start.</summary>
 /// <param name="Cause">Says why the approval is requested again, if it is.</param>
 internal sealed record ApprovalLapse(GrantedApproval Approval, JobResult Failure, string Cause)
 {
@@ -8,5 +8,7 @@ internal sealed record ApprovalLapse(GrantedApproval Approval, JobResult Failure
 
     public bool IsFrozen => Failure.ErrorCode == ErrorCodes.Frozen;
 
-    public bool IsRenewable => IsFrozen || Failure.ErrorCode is ErrorCodes.Expired or ErrorCodes.AlreadyCollected;
+    public bool IsTemporary => Failure.Obstacle is not null;
+
+    public bool IsRenewable => IsTemporary || Failure.ErrorCode is ErrorCodes.Expired or ErrorCodes.AlreadyCollected;
 }

@@ -1,3 +1,5 @@
+using Approvals.Client.Starting;
+
 namespace Approvals.Client.Workflows;
 
 /// <summary>
@@ -8,11 +10,13 @@ internal interface IExpiringJobHandler
     /// <returns>Null if the result is still valid. Otherwise, a failure with <see cref="JobResult.ErrorCode"/>.</returns>
     Task<JobResult?> CheckAsync(JobResult result, CancellationToken cancellationToken);
 
-    /// <summary>Waits until no freeze covers the result. A check must follow.</summary>
-    /// <returns>Null unless the wait failed.</returns>
-    Task<JobResult?> WaitForStartAsync(JobResult result, CancellationToken cancellationToken);
+    /// <summary>Like <see cref="CheckAsync"/>, but also takes the result for the run with this key.</summary>
+    Task<JobResult?> StartAsync(JobResult result, string runKey, CancellationToken cancellationToken);
 
-    /// <summary>Takes the result for this run. A check must follow, which reports an expiration or a revocation.</summary>
-    /// <returns>Null unless another run has used the result or the call failed.</returns>
-    Task<JobResult?> CollectAsync(JobResult result, string collector, CancellationToken cancellationToken);
+    /// <summary>Creates the state of the waits that one job needs for this result.</summary>
+    StartWait CreateWait(JobResult result, Action<string> report);
+
+    /// <summary>Waits after a failure with a <see cref="JobResult.Obstacle"/>. A check or a start must follow.</summary>
+    /// <returns>Null unless the wait failed.</returns>
+    Task<JobResult?> WaitAsync(StartWait wait, ApprovalsException obstacle, CancellationToken cancellationToken);
 }

@@ -8,9 +8,6 @@ namespace Approvals.Client.Workflows;
 /// <param name="request">The request without the commands that it covers.</param>
 internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateApproval request, string key, RunStarters starters)
 {
-    // A resumed run compares this stored reason, so its wording must not change.
-    public const string WithdrawalReason = "No job of the workflow can use this approval any more.";
-
     private static readonly TimeSpan WithdrawalTimeout = TimeSpan.FromSeconds(10);
 
     private readonly string? descriptionWithCommands = run.Scope?.Commands.AddTo(request.Description, key);
@@ -51,7 +48,7 @@ internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateAppr
         using var timeout = new CancellationTokenSource(WithdrawalTimeout);
         try
         {
-            await client.CancelAsync(id, WithdrawalReason, timeout.Token).ConfigureAwait(false);
+            await client.WithdrawAsync(id, WithdrawalReasons.UnneededByWorkflow, timeout.Token).ConfigureAwait(false);
             run.Report($"approval {id} was cancelled");
         }
         catch (ApprovalsException late) when (late.Code == ErrorCodes.AlreadyDecided)
@@ -126,6 +123,5 @@ internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateAppr
     }
 
     private bool WasCancelledByRun(Approval approval) =>
-        approval is { Status: ApprovalStatus.Cancelled, Decision.Reason: WithdrawalReason }
-        || (approval.Decision?.SupersededBy is not null && approval.Concurrency == run.IdempotencyKey);
+        approval.IsWithdrawn || (approval.Decision?.SupersededBy is not null && approval.Concurrency == run.IdempotencyKey);
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Approvals.Client.Starting;
 
 namespace Approvals.Client.Workflows;
 
@@ -15,6 +16,9 @@ public sealed partial record JobResult(JobStatus Status, string? Reason = null, 
 {
     /// <summary>One of <see cref="ErrorCodes"/> if an <see cref="ApprovalsException"/> failed the job; otherwise null.</summary>
     internal string? ErrorCode { get; init; }
+
+    /// <summary>The cause of a failure that waiting can resolve, such as a freeze or an outage; otherwise null.</summary>
+    internal ApprovalsException? Obstacle { get; init; }
 
     /// <summary>The result of a job that succeeded.</summary>
     /// <param name="output">As <see cref="Output"/>.</param>
@@ -35,6 +39,8 @@ public sealed partial record JobResult(JobStatus Status, string? Reason = null, 
                 reason += " " + cause.Message;
         }
 
-        return Failure(reason) with { ErrorCode = (failure as ApprovalsException)?.Code };
+        if (failure is not ApprovalsException refusal)
+            return Failure(reason);
+        return Failure(reason) with { ErrorCode = refusal.Code, Obstacle = StartLoop.IsTemporary(refusal) ? refusal : null };
     }
 }

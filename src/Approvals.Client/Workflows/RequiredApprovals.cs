@@ -1,3 +1,5 @@
+using Approvals.Client.Starting;
+
 namespace Approvals.Client.Workflows;
 
 /// <summary>Holds a job back until all approvals that it depends on are valid at the same time.</summary>
@@ -16,7 +18,7 @@ internal sealed class RequiredApprovals(
     public const int MaxRenewals = 3;
 
     /// <summary>
-    /// Collects and checks all approvals that a job depends on, and asks again for those that are expired, outdated or used. An approval
+    /// Starts a job under all approvals that it depends on, and asks again for those that are expired, outdated or used. An approval
     /// can expire while another is requested again, so every renewal is followed by a check of all of them.
     /// </summary>
     /// <param name="usesApprovals">False for an approval job, which only checks the approvals before it.</param>
@@ -27,6 +29,7 @@ internal sealed class RequiredApprovals(
         Job job, bool usesApprovals, Dictionary<string, JobResult> dependencies, Dictionary<string, Guid> requests)
     {
         var renewals = 0;
+        var waits = new Dictionary<Guid, StartWait>();
         while (true)
         {
             var approvals = new List<GrantedApproval>();
@@ -48,23 +51,21 @@ internal sealed class RequiredApprovals(
                     dependencies[source.Key] = source.Value;
             }
 
-            var invalid = await checks.CheckAsync(approvals).ConfigureAwait(false);
+            var invalid = await (usesApprovals ? checks.StartAsync(approvals) : checks.CheckAsync(approvals)).ConfigureAwait(false);
             // Asking for the next approval starts nothing.
             invalid.RemoveAll(lapse => lapse.IsFrozen && !usesApprovals);
-            if (invalid.Count == 0 && usesApprovals)
-                invalid = await checks.CollectAsync(approvals).ConfigureAwait(false);
             if (invalid.Count == 0)
                 return null;
             if (invalid.Find(lapse => !lapse.IsRenewable) is { } final)
                 return await FailAsync(final.Approval, final.Failure).ConfigureAwait(false);
 
-            var lapsed = invalid.FindAll(lapse => !lapse.IsFrozen);
-            if (lapsed.Count == 0 && await WaitForLiftAsync(invalid[0], approvals).ConfigureAwait(false) is { } failure)
+            var lapsed = invalid.FindAll(lapse => !lapse.IsTemporary);
+            if (lapsed.Count == 0 && await WaitAsync(invalid[0], approvals, waits).ConfigureAwait(false) is { } failure)
                 return await FailAsync(invalid[0].Approval, failure).ConfigureAwait(false);
             if (lapsed.Count > 0 && renewals++ == MaxRenewals)
                 return await FailAsync(lapsed[0].Approval, TooManyRenewals(job, lapsed[0])).ConfigureAwait(false);
 
-            // The files can change during a freeze, and while approvers decide again.
+            // The files can change during a freeze or an outage, and while approvers decide again.
             foreach (var approval in lapsed.Select(lapse => lapse.Approval).Union(approvals.Where(checks.IsUnused)))
                 subjects.Forget(approval.Job);
             runs.Renew(lapsed, askAgain);
@@ -73,10 +74,10 @@ internal sealed class RequiredApprovals(
 
     /// <summary>Earlier jobs may have changed the files of a used approval, so only a change during the wait counts.</summary>
     /// <returns>Null unless the wait failed.</returns>
-    private async Task<JobResult?> WaitForLiftAsync(ApprovalLapse frozen, List<GrantedApproval> approvals)
+    private async Task<JobResult?> WaitAsync(ApprovalLapse lapse, List<GrantedApproval> approvals, Dictionary<Guid, StartWait> waits)
     {
         var before = approvals.ConvertAll(approval => (approval.Job, subjects.CommandsOf(approval.Job).Hash));
-        if (await checks.WaitForStartAsync(frozen).ConfigureAwait(false) is { } failure)
+        if (await checks.WaitAsync(lapse, waits).ConfigureAwait(false) is { } failure)
             return failure;
         foreach (var (job, _) in before.Where(earlier => subjects.CommandsOf(earlier.Job).Hash != earlier.Hash))
             subjects.Forget(job);

@@ -97,6 +97,43 @@ public sealed class HookGateTests
         api.Approvals.Count.ShouldBe(2);
     }
 
+    [Theory]
+    [InlineData(WithId, 0, 1)]
+    [InlineData(WithoutId, 1, 0)]
+    public async Task Approved_call_costs_one_start_or_one_read(string input, int starts, int reads)
+    {
+        api.Decision = _ => "approved";
+        (await AnswerAsync(input)).Output.ShouldContain("\"allow\"");
+        (api.RunKeys.Count, api.Reads).ShouldBe((starts, reads));
+    }
+
+    [Theory]
+    [InlineData("frozen", "In other words.", "deny")]
+    [InlineData(null, "A freeze applies until it is lifted. Reason: Incident", "deny")]
+    [InlineData(null, "Nobody decided.", "ask")]
+    public async Task Timeout_because_of_a_freeze_never_prompts_locally(string? code, string reason, string expected)
+    {
+        api.Cause = "timeout";
+        api.BeforeWait = () => api.Decide(
+            "rejected", approval => (approval["decision"]!["reasonCode"], approval["decision"]!["reason"]) = (code, reason));
+        var gate = Gate(Options with { WhenLate = HookVerdict.AskThere });
+        DecisionIn(await gate.AnswerAsync(HookFormat.Parse(WithId), null, default)).ShouldBe(expected);
+    }
+
+    [Theory]
+    [InlineData("withdrawn", "In other words.", "allow")]
+    [InlineData(null, "The agent no longer waits for an answer.", "allow")]
+    [InlineData(null, "Not needed.", "deny")]
+    public async Task Hook_asks_again_only_if_another_hook_withdrew_the_request(string? code, string reason, string expected)
+    {
+        api.BeforeWait = () =>
+        {
+            api.Decide("cancelled", approval => (approval["decision"]!["reasonCode"], approval["decision"]!["reason"]) = (code, reason));
+            api.BeforeWait = () => api.Decide("approved");
+        };
+        DecisionIn(await AnswerAsync(WithId)).ShouldBe(expected);
+    }
+
     [Fact]
     public async Task Approval_that_came_after_its_hook_was_killed_counts_for_no_later_call()
     {
@@ -210,7 +247,13 @@ public sealed class HookGateTests
     {
         public Task<Approval> CreateAsync(JsonObject body, string idempotencyKey, CancellationToken cancellationToken) => api.CreateAsync(body, idempotencyKey, cancellationToken);
 
-        public Task<bool> CollectAsync(Guid id, CancellationToken cancellationToken) => api.CollectAsync(id, cancellationToken);
+        public Task<Approval> StartAsync(Guid id, string runKey, CancellationToken cancellationToken) =>
+            api.StartAsync(id, runKey, cancellationToken);
+
+        public Task<Approval> WithdrawAsync(Guid id, string reason, CancellationToken cancellationToken) =>
+            api.WithdrawAsync(id, reason, cancellationToken);
+
+        public Task CollectAsync(Guid id, CancellationToken cancellationToken) => api.CollectAsync(id, cancellationToken);
 
         public Task<Approval> GetAsync(Guid id, CancellationToken cancellationToken) => api.GetAsync(id, cancellationToken);
 

@@ -111,6 +111,29 @@ public sealed class ApprovalLoopTests
         (await run).Status.ShouldBe(ApprovalStatus.Approved);
     }
 
+    [Theory]
+    [InlineData(ErrorCodes.Frozen)]
+    [InlineData(ErrorCodes.Unavailable)]
+    public async Task Start_is_repeated_with_its_key_after_a_freeze_or_an_outage(string code)
+    {
+        api.Decision = _ => "approved";
+        api.StartFailures.Enqueue(new RefusedException(code, "Not now.") { IsOutcomeUnknown = code == ErrorCodes.Unavailable });
+        (await RunAsync(UntilDecided)).Status.ShouldBe(ApprovalStatus.Approved);
+        api.RunKeys.Count.ShouldBe(2);
+        api.RunKeys.Distinct(StringComparer.Ordinal).ShouldHaveSingleItem().ShouldNotBe("key");
+        api.Approvals.ShouldHaveSingleItem();
+    }
+
+    [Fact]
+    public async Task Single_wait_reports_a_freeze_and_its_retry_uses_the_same_approval()
+    {
+        api.Decision = _ => "approved";
+        api.StartFailures.Enqueue(new RefusedException(ErrorCodes.Frozen, "Not now."));
+        (await Should.ThrowAsync<RefusedException>(() => RunAsync(Once))).Code.ShouldBe(ErrorCodes.Frozen);
+        (await RunAsync(Once)).Status.ShouldBe(ApprovalStatus.Approved);
+        api.Approvals.ShouldHaveSingleItem();
+    }
+
     [Fact]
     public async Task Request_is_withdrawn_at_the_deadline()
     {

@@ -27,6 +27,15 @@ internal sealed partial class FakeApi : IApprovalApi
     /// <summary>The exceptions that the next waits throw.</summary>
     public Queue<RefusedException> WaitFailures { get; } = new();
 
+    /// <summary>The exceptions that the next starts throw.</summary>
+    public Queue<RefusedException> StartFailures { get; } = new();
+
+    /// <summary>The keys of all starts, including refused ones.</summary>
+    public List<string> RunKeys { get; } = [];
+
+    /// <summary>How often an approval was read outside a wait.</summary>
+    public int Reads { get; private set; }
+
     /// <summary>Runs at the start of each wait.</summary>
     public Action? BeforeWait { get; set; }
 
@@ -114,7 +123,8 @@ internal sealed partial class FakeApi : IApprovalApi
     public Task<Approval> GetAsync(Guid id, CancellationToken cancellationToken)
     {
         lock (gate)
-            return Task.FromResult(Read(Find(id)));
+            Reads++;
+        return Task.FromResult(Read(id));
     }
 
     public async Task<Approval> WaitAsync(Guid id, TimeSpan limit, CancellationToken cancellationToken)
@@ -129,34 +139,65 @@ internal sealed partial class FakeApi : IApprovalApi
                 Decide(approval, outcome, null);
         }
 
-        if (limit >= TimeSpan.FromMinutes(1) && (await GetAsync(id, cancellationToken)).Status == ApprovalStatus.Pending)
+        if (limit >= TimeSpan.FromMinutes(1) && Read(id).Status == ApprovalStatus.Pending)
             await change.WaitAsync(cancellationToken);
-        return await GetAsync(id, cancellationToken);
+        return Read(id);
     }
 
-    public Task<Approval> CancelAsync(Guid id, string? reason, CancellationToken cancellationToken)
+    public Task<Approval> CancelAsync(Guid id, string? reason, CancellationToken cancellationToken) =>
+        Task.FromResult(Cancel(id, reason, reasonCode: null));
+
+    public Task<Approval> WithdrawAsync(Guid id, string reason, CancellationToken cancellationToken) =>
+        Task.FromResult(Cancel(id, reason, ReasonCodes.Withdrawn));
+
+    public Task<Approval> StartAsync(Guid id, string runKey, CancellationToken cancellationToken)
     {
         lock (gate)
         {
-            if (Find(id)["status"]!.GetValue<string>() != "pending")
-                throw new RefusedException("already-decided", "The request is already decided.");
-            Decide(Find(id), "cancelled", approval => approval["decision"]!["reason"] = reason);
+            RunKeys.Add(runKey);
+            if (StartFailures.TryDequeue(out var failure))
+                throw failure;
+            var approval = Read(id);
+            if (approval.EffectiveStatus != EffectiveStatus.Approved)
+                throw new RefusedException(approval.Revoked is null ? "expired" : "revoked", "The approval is not valid.");
+            return Take(id) ? Task.FromResult(approval) : throw new RefusedException("already-collected", "Another run has used it.");
         }
-
-        return GetAsync(id, cancellationToken);
     }
 
-    public Task<bool> CollectAsync(Guid id, CancellationToken cancellationToken)
+    public Task CollectAsync(Guid id, CancellationToken cancellationToken)
     {
         lock (gate)
-        {
-            var isOvertaken = IsOvertaken;
-            IsOvertaken = false;
-            return Task.FromResult(collected.Add(id) && !isOvertaken);
-        }
+            Take(id);
+        return Task.CompletedTask;
     }
 
     public string PageOf(Guid id) => $"http://service/approvals/{id}";
+
+    private bool Take(Guid id)
+    {
+        var isOvertaken = IsOvertaken;
+        IsOvertaken = false;
+        return collected.Add(id) && !isOvertaken;
+    }
+
+    private Approval Cancel(Guid id, string? reason, string? reasonCode)
+    {
+        lock (gate)
+        {
+            var approval = Find(id);
+            if (approval["status"]!.GetValue<string>() != "pending")
+                throw new RefusedException("already-decided", "The request is already decided.");
+            Decide(approval, "cancelled", _ => approval["decision"]!["reason"] = reason);
+            approval["decision"]!["reasonCode"] = reasonCode;
+            return Read(approval);
+        }
+    }
+
+    private Approval Read(Guid id)
+    {
+        lock (gate)
+            return Read(Find(id));
+    }
 
     private void Decide(JsonObject approval, string outcome, Action<JsonObject>? change)
     {

@@ -10,9 +10,9 @@ namespace Approvals.Cli.Tests.Running;
 public sealed class RunTests : IDisposable
 {
     private const string Create = "POST /api/approvals";
-    private const string Read = $"GET /api/approvals/{FakeService.Id}";
-    private const string Decision = $"{Read}/decision";
-    private const string Collect = $"{Create}/{FakeService.Id}/collect";
+    private const string Decision = $"GET /api/approvals/{FakeService.Id}/decision";
+    private const string Start = $"{Create}/{FakeService.Id}/start";
+    private const string Redeem = $"{Create}/{FakeService.Id}/redeem";
     private const string Report = $"{Create}/{FakeService.Id}/result";
     private const string Cancel = $"{Create}/{FakeService.Id}/cancel";
     private const string Plan = """{"format_version":"1.2","resource_changes":[]}""";
@@ -22,7 +22,6 @@ public sealed class RunTests : IDisposable
     private Func<string, Task> before = _ => Task.CompletedTask;
     private HttpStatusCode creation = HttpStatusCode.Created;
     private string decision = "approved";
-    private string afterCollection = "approved";
 
     public RunTests() => service.Before = async call =>
     {
@@ -30,8 +29,7 @@ public sealed class RunTests : IDisposable
         if (call != Create)
             return;
         service.On(Create, Approval("pending"), creation).On(Decision, Approval(decision)).On(Cancel, Approval("cancelled"));
-        service.On(Read, Approval(decision)).On(Collect, Approval(decision)).On(Read, Approval(decision, afterCollection));
-        service.On(Report, Approval(decision));
+        service.On(Start, Approval(decision)).On(Report, Approval(decision));
     };
 
     private JsonNode Request => JsonNode.Parse(service.Calls[0].Body)!;
@@ -64,7 +62,7 @@ public sealed class RunTests : IDisposable
         context["command"]!.AsArray().Select(word => (string?)word).ShouldBe(command);
         context.Select(member => member.Key).ShouldBe(["build", "command", "workingDirectory", "host", "checkout"]);
         ((string?)context["workingDirectory"]).ShouldBe(Environment.CurrentDirectory);
-        service.Calls.Select(call => call.Line.Split('?')[0]).ShouldBe([Create, Decision, Read, Collect, Read, Report]);
+        service.Calls.Select(call => call.Line.Split('?')[0]).ShouldBe([Create, Decision, Start, Report]);
     }
 
     [Theory]
@@ -129,14 +127,16 @@ public sealed class RunTests : IDisposable
     }
 
     [Theory]
-    [InlineData("rejected", "approved", 10, "Tests are red.")]
-    [InlineData("cancelled", "approved", 12, "was cancelled")]
+    [InlineData("rejected", null, 10, "Tests are red.")]
+    [InlineData("cancelled", null, 12, "was cancelled")]
     [InlineData("approved", "revoked", 14, "was revoked")]
     [InlineData("approved", "expired", 14, "expired")]
-    public async Task Command_does_not_run_without_a_valid_approval(string status, string atStart, int code, string message)
+    [InlineData("approved", "erased", 14, "was erased")]
+    public async Task Command_does_not_run_without_a_valid_approval(string status, string? atStart, int code, string message)
     {
         decision = status;
-        afterCollection = atStart;
+        if (atStart is not null)
+            service.Refuse(Start, HttpStatusCode.Gone, atStart, $"The approval was {atStart}.");
         var run = await TouchAsync();
         (run.Exit, run.Output, File.Exists(Marker)).ShouldBe((code, "", false));
         run.Error.ShouldContain(message);
@@ -152,12 +152,13 @@ public sealed class RunTests : IDisposable
     [InlineData("--context", "@", "append")]
     [InlineData("--context", "text=@", "change")]
     [InlineData("--terraform-plan", "", "append")]
-    public async Task File_that_changes_during_the_last_check_stops_the_command(string option, string prefix, string change)
+    public async Task File_that_changes_while_the_start_waits_stops_the_command(string option, string prefix, string change)
     {
+        Freeze(Start);
         var file = folder.Write("plan", Plan);
         before = call =>
         {
-            if (call == Read && service.Has(Collect))
+            if (call == Decision && service.Has(Start))
                 Change(file, change);
             return Task.CompletedTask;
         };
@@ -166,8 +167,60 @@ public sealed class RunTests : IDisposable
 
         (run.Exit, File.Exists(Marker)).ShouldBe((14, false), run.Error);
         run.Error.ShouldContain(file);
-        ((string?)Result!["outcome"], (int?)Result["exitCode"]).ShouldBe(("failed", null));
-        ((string)Result["message"]!).ShouldStartWith("The command did not run.");
+        run.Error.ShouldContain("The approval has not been used.");
+        service.Calls.Count(call => call.Line == Start).ShouldBe(1);
+    }
+
+    [Theory]
+    [InlineData(HttpStatusCode.RequestTimeout, "frozen")]
+    [InlineData(HttpStatusCode.RequestTimeout, "in-progress")]
+    [InlineData(HttpStatusCode.ServiceUnavailable, "unavailable")]
+    public async Task Start_that_must_wait_says_why_and_runs_once(HttpStatusCode status, string code)
+    {
+        service.Refuse(Start, status, code, "Not yet.").Refuse(Start, status, code, "Not yet.");
+
+        var run = await Run.Async(service, "run", "--", "sh", "-c", """echo ran >> "$0" """, Marker);
+
+        (run.Exit, await File.ReadAllTextAsync(Marker)).ShouldBe((0, "ran\n"), run.Error);
+        run.Error.Split("Not yet.").Length.ShouldBe(2, run.Error);
+        service.Calls.Where(call => call.Line == Start).DistinctBy(call => call.IdempotencyKey).ShouldHaveSingleItem();
+    }
+
+    [Fact]
+    public async Task Time_limit_also_ends_the_wait_of_the_start()
+    {
+        before = call =>
+        {
+            if (call == Create)
+                service.On(Create, Approval("approved"));
+            return Task.CompletedTask;
+        };
+        Freeze(Start);
+        var run = await TouchAsync("--wait-for", "0s", "--idempotency-key", "build-7");
+        (run.Exit, File.Exists(Marker), service.Has(Report)).ShouldBe((13, false, false), run.Error);
+        run.Error.ShouldMatch("(?s)Incident.*--idempotency-key build-7");
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Redeem_that_meets_a_freeze_waits_and_checks_the_pins_again(bool isChanged)
+    {
+        var file = folder.Write("plan", Plan);
+        Freeze(Redeem, HttpStatusCode.Conflict);
+        service.On(Redeem, """{"token":"a.b.c","expiresAt":"2026-01-31T10:00:00.000Z"}""");
+        before = call =>
+        {
+            if (isChanged && call == Decision && service.Has(Redeem))
+                Change(file, "change");
+            return Task.CompletedTask;
+        };
+
+        var run = await TouchAsync("--redeem", "vault", "--pin", file);
+
+        (run.Exit, File.Exists(Marker)).ShouldBe(isChanged ? (14, false) : (0, true), run.Error);
+        run.Error.ShouldContain("Incident");
+        ((string?)Result!["outcome"]).ShouldBe(isChanged ? "failed" : "succeeded");
     }
 
     [Fact]
@@ -187,9 +240,10 @@ public sealed class RunTests : IDisposable
     {
         var file = folder.Write("image", new string('x', 17 * 1024 * 1024));
         File.SetLastWriteTimeUtc(file, DateTime.UnixEpoch);
+        Freeze(Start);
         before = async call =>
         {
-            if (call != Read || !service.Has(Collect))
+            if (call != Decision || !service.Has(Start))
                 return;
             await using var stream = File.OpenWrite(file);
             await stream.WriteAsync("y"u8.ToArray());
@@ -202,7 +256,7 @@ public sealed class RunTests : IDisposable
     {
         service.On(Create, FakeService.Approval("approved"));
         var run = await TouchAsync("--idempotency-key", "build-7");
-        (run.Exit, File.Exists(Marker), service.Has(Collect)).ShouldBe((1, false, false));
+        (run.Exit, File.Exists(Marker), service.Has(Start)).ShouldBe((1, false, false));
     }
 
     [Fact]
@@ -236,7 +290,7 @@ public sealed class RunTests : IDisposable
             return Task.CompletedTask;
         };
         var run = await Run.Async(service, "run", "--", script);
-        (run.Exit, service.Has(Collect), service.Has(Report)).ShouldBe((14, false, false));
+        (run.Exit, service.Has(Start), service.Has(Report)).ShouldBe((14, false, false));
         run.Error.ShouldMatch(@"Changed since the request was created: .*deploy\.");
     }
 
@@ -283,7 +337,7 @@ public sealed class RunTests : IDisposable
     [Fact]
     public async Task Redeemed_token_reaches_only_the_command()
     {
-        service.On($"{Create}/{FakeService.Id}/redeem", """{"token":"a.b.c","expiresAt":"2026-01-31T10:00:00.000Z"}""");
+        service.On(Redeem, """{"token":"a.b.c","expiresAt":"2026-01-31T10:00:00.000Z"}""");
         var run = await Run.Async(service, "run", "--redeem", "vault", "--", "sh", "-c", """test "$APPROVALS_REDEEMED_TOKEN" = a.b.c""");
         run.Exit.ShouldBe(0, run.Error);
         (run.Output + run.Error).ShouldNotContain("a.b.c");
@@ -298,6 +352,9 @@ public sealed class RunTests : IDisposable
     }
 
     private Task<Run> TouchAsync(params string[] options) => Run.Async(service, ["run", .. options, "--", "touch", Marker]);
+
+    private void Freeze(string call, HttpStatusCode status = HttpStatusCode.RequestTimeout) =>
+        service.Refuse(call, status, "frozen", "A freeze applies. Reason: Incident");
 
     private void Change(string file, string change)
     {
@@ -314,11 +371,10 @@ public sealed class RunTests : IDisposable
     }
 
     /// <summary>The JSON is indented, so that the fake server does not derive later reads from it.</summary>
-    private string Approval(string status, string? effectiveStatus = null)
+    private string Approval(string status)
     {
         var approval = JsonNode.Parse(FakeService.Approval(status))!;
         approval["context"] = Request["context"]!.DeepClone();
-        approval["effectiveStatus"] = effectiveStatus ?? status;
         return approval.ToString();
     }
 

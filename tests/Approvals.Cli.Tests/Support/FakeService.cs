@@ -72,6 +72,8 @@ internal sealed class FakeService : HttpMessageHandler
         var answer = new HttpResponseMessage(status) { Content = status == HttpStatusCode.NoContent ? null : new StringContent(body, Encoding.UTF8, type) };
         if ((int)status is >= 300 and < 400)
             answer.Headers.Location = new Uri(body);
+        if (status == HttpStatusCode.OK && call.EndsWith("/start", StringComparison.Ordinal))
+            answer.Headers.Add("Approval-Status", "approved");
         answer.Headers.RetryAfter = RetryAfter is { } delay ? new(delay) : null;
         return answer;
     }

@@ -161,10 +161,31 @@ internal sealed class FakeService : IAsyncDisposable
         return action switch
         {
             "decision" => await DecisionAsync(context, parts[2]),
+            "start" => Start(context, approval),
             "remind" => (202, null),
             "comments" => (201, approval),
             _ => (200, approval),
         };
+    }
+
+    private static (int Status, JsonNode? Answer) Start(HttpContext context, JsonObject approval)
+    {
+        var (status, code) = (string?)approval["effectiveStatus"] switch
+        {
+            "approved" => (200, null),
+            "pending" => (408, "not-decided"),
+            "expired" => (410, "expired"),
+            _ => (409, "not-approved"),
+        };
+        if (code is null)
+        {
+            context.Response.Headers["Approval-Status"] = "approved";
+            return (status, approval);
+        }
+
+        var problem = Some.Problem(status, code, "The action must not start.");
+        problem["approval"] = approval.DeepClone();
+        return (status, problem);
     }
 
     private (int Status, JsonNode? Answer) Create(HttpContext context, string body)

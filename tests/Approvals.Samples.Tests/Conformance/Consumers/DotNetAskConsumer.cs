@@ -9,6 +9,8 @@ internal sealed class DotNetAskConsumer : Consumer
 
     public override bool Resumes => true;
 
+    public override bool WaitsOutOutages => true;
+
     public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.CallerActs);
 
     public override async Task<Ending> RunAsync(Trial trial)
@@ -29,5 +31,5 @@ internal sealed class DotNetAskConsumer : Consumer
     }
 
     public override bool IsRefusal(Ending ending) =>
-        ending.Output is ErrorCodes.NotApproved or ErrorCodes.Expired or ErrorCodes.Revoked or ErrorCodes.Unavailable;
+        ending.Output is ErrorCodes.NotApproved or ErrorCodes.Expired or ErrorCodes.Revoked;
 }

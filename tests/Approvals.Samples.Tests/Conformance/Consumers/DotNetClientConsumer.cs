@@ -15,7 +15,7 @@ internal sealed class DotNetClientConsumer : Consumer
 
     /// <summary>A client that gives up quickly when the server is down.</summary>
     public static ApprovalsClient ClientOf(HttpClient http, Trial trial) =>
-        new(http, new ApprovalsClientOptions { ApiKey = trial.Token, BaseDelay = TimeSpan.FromMilliseconds(10) });
+        new(http, new ApprovalsClientOptions { ApiKey = trial.Token, BaseDelay = TimeSpan.FromMilliseconds(10), OnWait = null });
 
     public override async Task<Ending> RunAsync(Trial trial)
     {

@@ -21,7 +21,7 @@ internal sealed class McpProxyConsumer : Consumer
         while (true)
         {
             var ending = McpToolsConsumer.EndingOf(await agent.CallToolAsync("write_file", arguments, cancellationToken: trial.Stopping));
-            if (!ending.Says("the request is still pending"))
+            if (!ending.Says("keep waiting"))
                 return ending;
         }
     }

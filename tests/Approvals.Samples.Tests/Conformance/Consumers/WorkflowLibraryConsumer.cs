@@ -15,6 +15,8 @@ internal sealed class WorkflowLibraryConsumer : Consumer
 
     public override bool AsksAgainAfterExpiry => true;
 
+    public override bool WaitsOutOutages => true;
+
     /// <summary>A workflow whose deployment depends on the first approval only indirectly.</summary>
     public static string WorkflowOf(Trial trial)
     {
@@ -42,6 +44,5 @@ internal sealed class WorkflowLibraryConsumer : Consumer
         return new Ending(result.Succeeded ? 0 : 1, result.Jobs["gate"].Reason ?? "");
     }
 
-    public override bool IsRefusal(Ending ending) =>
-        ending.Says("The request was ") || ending.Says("The approval was revoked") || ending.Says("The approval could not be checked");
+    public override bool IsRefusal(Ending ending) => ending.Says("The request was ") || ending.Says("The approval was revoked");
 }

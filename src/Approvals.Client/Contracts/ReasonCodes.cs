@@ -1,0 +1,11 @@
+namespace Approvals.Client.Contracts;
+
+/// <summary>The values of <see cref="Decision.ReasonCode"/> and <see cref="Revocation.ReasonCode"/>.</summary>
+public static class ReasonCodes
+{
+    /// <summary>The request was rejected because of a hold.</summary>
+    public const string Frozen = "frozen";
+
+    /// <summary>The waiting program withdrew its own request, for example because it was stopped.</summary>
+    public const string Withdrawn = "withdrawn";
+}

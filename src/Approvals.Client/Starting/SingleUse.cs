@@ -1,0 +1,66 @@
+using Approvals.Client.Contracts;
+using Approvals.Client.Transport;
+
+namespace Approvals.Client.Starting;
+
+/// <summary>Obtains an approval that no other call can use.</summary>
+internal sealed class SingleUse(ApprovalsClient client, Exchange exchange, ApprovalsClientOptions options)
+{
+    /// <summary>With the default delays, these attempts take 30 to 60 seconds: a server can restart, and a wrong URL still fails.</summary>
+    private const int CreateAttempts = 12;
+
+    public GateKeys Keys { get; } = new();
+
+    public async Task<Approval> AskAsync(CreateApproval request, string key, CancellationToken cancellationToken)
+    {
+        var runKey = StartLoop.NewRunKey();
+        while (true)
+        {
+            var asked = await CreateAsync(request, key, cancellationToken).ConfigureAwait(false);
+            if (asked.IsWaiting)
+                await WaitAsync(asked, cancellationToken).ConfigureAwait(false);
+            try
+            {
+                var started = await client.StartAsync(asked.Id, runKey, cancellationToken).ConfigureAwait(false);
+                Keys.Add(started.Id, runKey);
+                return started;
+            }
+            catch (ApprovalsException used) when (used.Code == ErrorCodes.AlreadyCollected)
+            {
+                // Another call with the same key has started first, so the key asks again.
+            }
+        }
+    }
+
+    private async Task<Approval> CreateAsync(CreateApproval request, string key, CancellationToken cancellationToken)
+    {
+        var repeater = new Repeater(exchange, options with { MaxAttempts = Math.Max(options.MaxAttempts, CreateAttempts) })
+        {
+            OnFirstRetry = failure => options.OnWait?.Invoke(StartWait.OutageLine(failure)),
+        };
+        try
+        {
+            return await SendAsync().ConfigureAwait(false);
+        }
+        catch (ApprovalsException late) when (late.Code == ErrorCodes.Expired)
+        {
+            // The refusal has released the key.
+            return await SendAsync().ConfigureAwait(false);
+        }
+
+        Task<Approval> SendAsync() =>
+            repeater.SendAsync(ApprovalsClient.CreateUntilCollectedCall(request, key), ClientJson.Default.Approval, cancellationToken);
+    }
+
+    private async Task WaitAsync(Approval asked, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await client.WaitAndReportAsync(asked, line => options.OnWait?.Invoke(line), cancellationToken).ConfigureAwait(false);
+        }
+        catch (ApprovalsException lapsed) when (lapsed.Code == ErrorCodes.Expired)
+        {
+            // The wait has one code for every lapse. The start reports the exact reason.
+        }
+    }
+}

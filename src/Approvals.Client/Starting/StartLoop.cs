@@ -1,0 +1,71 @@
+using System.Net;
+using System.Text.Json.Serialization.Metadata;
+using Approvals.Client.Contracts;
+using Approvals.Client.Transport;
+
+namespace Approvals.Client.Starting;
+
+/// <summary>Repeats an attempt to start an action until the server lets it start, or refuses permanently.</summary>
+/// <remarks>An attempt has no transport retries, so that a caller can check its files again after every wait.</remarks>
+internal sealed class StartLoop(Exchange exchange, DecisionWaits waits, ApprovalsClientOptions options)
+{
+    private readonly Repeater once = new(exchange, options with { MaxAttempts = 1 });
+
+    public static string NewRunKey() => Guid.NewGuid().ToString("N");
+
+    /// <summary>Whether a later attempt can succeed. The calls other than <c>start</c> report a wait with status 409.</summary>
+    public static bool IsTemporary(ApprovalsException failure) =>
+        failure.Status == HttpStatusCode.RequestTimeout
+        || failure.Code is ErrorCodes.Frozen or ErrorCodes.NotDecided
+        || Exchange.CanRetry(failure);
+
+    /// <inheritdoc cref="StartCall.SendAsync"/>
+    public Task<Approval> TryStartAsync(Guid id, string runKey, CancellationToken cancellationToken) =>
+        StartCall.SendAsync(once, id, runKey, cancellationToken);
+
+    /// <summary>The attempt of a caller that does not use up the approval.</summary>
+    public Task<Approval> TryCheckAsync(Guid id, CancellationToken cancellationToken) =>
+        ApprovalCheck.EnsureApprovedAsync(once, id, cancellationToken);
+
+    /// <summary>Sends another call that belongs to an attempt.</summary>
+    public Task<T> TrySendAsync<T>(Call call, JsonTypeInfo<T> json, CancellationToken cancellationToken) =>
+        once.SendAsync(call, json, cancellationToken);
+
+    public StartWait CreateWait(Guid id, Action<string>? report) => new(id, waits, options, report);
+
+    /// <param name="attempt">Runs at least once, and the limit never interrupts it.</param>
+    /// <param name="report">Receives a line that says what the loop waits for.</param>
+    /// <param name="limit">How long the loop waits before it throws the last temporary failure; null for no limit.</param>
+    public async Task<T> RunAsync<T>(
+        Guid id, Func<Task<T>> attempt, Action<string>? report, TimeSpan? limit, CancellationToken cancellationToken)
+    {
+        using var deadline = new CancellationTokenSource(limit ?? Timeout.InfiniteTimeSpan, options.Time);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, deadline.Token);
+        var wait = CreateWait(id, report);
+        while (true)
+        {
+            try
+            {
+                return await attempt().ConfigureAwait(false);
+            }
+            catch (ApprovalsException obstacle) when (IsTemporary(obstacle))
+            {
+                if (!await TryWaitAsync(obstacle).ConfigureAwait(false))
+                    throw;
+            }
+        }
+
+        async Task<bool> TryWaitAsync(ApprovalsException obstacle)
+        {
+            try
+            {
+                await wait.WaitAsync(obstacle, stop.Token).ConfigureAwait(false);
+                return true;
+            }
+            catch (OperationCanceledException) when (deadline.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
+            {
+                return false;
+            }
+        }
+    }
+}

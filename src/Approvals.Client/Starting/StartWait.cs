@@ -1,0 +1,47 @@
+using Approvals.Client.Contracts;
+using Approvals.Client.Transport;
+
+namespace Approvals.Client.Starting;
+
+/// <summary>The waits between the attempts to start one action. They use the client's shared wait, and report each cause once.</summary>
+internal sealed class StartWait(Guid id, DecisionWaits waits, ApprovalsClientOptions options, Action<string>? report)
+{
+    private readonly Backoff backoff = new(options);
+    private string? lastCode;
+    private string? lastLine;
+
+    /// <summary>Returns when another attempt can succeed or be refused permanently.</summary>
+    /// <param name="obstacle">A failure for which <see cref="StartLoop.IsTemporary"/> is true.</param>
+    public async Task WaitAsync(ApprovalsException obstacle, CancellationToken cancellationToken)
+    {
+        var isOutage = Exchange.CanRetry(obstacle);
+        Report(isOutage ? OutageLine(obstacle) : obstacle.Message);
+        // The shared wait returns immediately for a cause that only the start knows.
+        if (isOutage || obstacle.Code == lastCode)
+            await Task.Delay(backoff.Next(obstacle.RetryAfter), options.Time, cancellationToken).ConfigureAwait(false);
+        lastCode = obstacle.Code;
+        try
+        {
+            await waits.RunUntilStartAsync(id, ReportHold, cancellationToken).ConfigureAwait(false);
+        }
+        catch (ApprovalsException lapsed) when (lapsed.Code == ErrorCodes.Expired)
+        {
+            // The wait has one code for every lapse. The next attempt reports the exact reason.
+        }
+    }
+
+    public static string OutageLine(ApprovalsException failure) => $"Waiting for the server: {failure.Message}";
+
+    private void ReportHold(Hold? hold)
+    {
+        if (hold is not null)
+            Report(hold.Describe());
+    }
+
+    private void Report(string line)
+    {
+        if (line != lastLine)
+            report?.Invoke(line);
+        lastLine = line;
+    }
+}

@@ -1,0 +1,116 @@
+using System.Collections.Concurrent;
+using Approvals.Client.Contracts;
+using Approvals.Client.Tests.Support;
+
+namespace Approvals.Client.Tests;
+
+/// <summary>The start loop with outages and proxies. The server is a fake, so that each fault occurs at an exact step.</summary>
+public sealed class StartFaultTests : IAsyncLifetime
+{
+    private const int LongOutage = 8;
+
+    private static readonly CreateApproval Request = new() { Title = "Deploy" };
+
+    private readonly ConcurrentQueue<string> lines = new();
+    private FakeService service = null!;
+    private ApprovalsClient client = null!;
+
+    private IEnumerable<string> Routes => service.Requests.Select(request => request.Path.Split('/').ElementAtOrDefault(4) ?? "read");
+
+    public async Task InitializeAsync()
+    {
+        service = await FakeService.StartAsync();
+        client = service.Client(new ApprovalsClientOptions { MaxDelay = TimeSpan.FromMilliseconds(1), OnWait = lines.Enqueue });
+    }
+
+    public async Task DisposeAsync() => await service.DisposeAsync();
+
+    [Fact]
+    public async Task Successful_start_is_one_call_that_names_the_version()
+    {
+        await client.StartAsync(await ApprovedAsync());
+        service.Requests.ShouldHaveSingleItem().Headers["User-Agent"].ShouldMatch(@"^approvals-dotnet/\d+\.\d+\.\d+$");
+    }
+
+    [Fact]
+    public async Task Ask_waits_for_a_server_that_is_down_when_it_begins()
+    {
+        Plan(LongOutage, Misbehaviour.Answer(503));
+        var ask = client.AskAsync(Request);
+        service.Decide(await service.PolledApprovalAsync(), "approved");
+        await ask;
+        lines.ShouldHaveSingleItem().ShouldStartWith("Waiting for the server: ");
+    }
+
+    [Theory]
+    [InlineData(404, 1)]
+    [InlineData(503, 12)]
+    public async Task Ask_gives_up_if_no_request_can_be_created(int status, int attempts)
+    {
+        Plan(100, Misbehaviour.Answer(status));
+        await Should.ThrowAsync<ApprovalsException>(() => client.AskAsync(Request));
+        service.Requests.Count.ShouldBe(attempts);
+    }
+
+    [Fact]
+    public async Task Start_outlasts_an_outage_with_the_same_key()
+    {
+        var id = await ApprovedAsync();
+        Plan(LongOutage, Misbehaviour.Answer(503));
+        await client.StartAsync(id);
+        service.Requests.Last().Key.ShouldBe(service.Requests.First().Key);
+        lines.ShouldHaveSingleItem();
+    }
+
+    [Fact]
+    public async Task Any_408_with_a_code_is_a_wait()
+    {
+        var id = await ApprovedAsync();
+        Plan(1, Misbehaviour.Answer(408, "in-progress"));
+        await client.StartAsync(id);
+        Routes.ShouldBe(["start", "decision", "start"]);
+        lines.ShouldBe(["As planned."]);
+    }
+
+    [Fact]
+    public async Task Success_without_the_status_header_starts_nothing()
+    {
+        var id = await ApprovedAsync();
+        service.FixedAnswers[$"/api/approvals/{id}/start"] = Some.Decided(Some.Pending(), "approved", reason: null);
+        (await Should.ThrowAsync<ApprovalsException>(() => client.StartAsync(id))).Message.ShouldContain("Approval-Status");
+    }
+
+    [Fact]
+    public async Task Sign_in_page_of_a_proxy_starts_nothing()
+    {
+        var id = (await client.CreateAsync(Request)).Id;
+        service.Decide(id, "rejected");
+        Plan(1, Misbehaviour.Page());
+        (await Should.ThrowAsync<ApprovalsException>(() => client.StartAsync(id))).Code.ShouldBe(ErrorCodes.NotApproved);
+    }
+
+    [Fact]
+    public async Task Older_node_gets_the_same_key_and_is_not_remembered()
+    {
+        var id = await ApprovedAsync();
+        Plan(1, Misbehaviour.Answer(404));
+        await client.StartAsync(id, "run");
+        await client.StartAsync(id, "run");
+        Routes.ShouldBe(["start", "read", "collect", "read", "start"]);
+        service.Requests.Where(request => request.Method == "POST").ShouldAllBe(request => request.Key == "run");
+    }
+
+    private async Task<Guid> ApprovedAsync()
+    {
+        var id = (await client.CreateAsync(Request)).Id;
+        service.Decide(id, "approved");
+        service.Requests.Clear();
+        return id;
+    }
+
+    private void Plan(int count, Misbehaviour misbehaviour)
+    {
+        for (var i = 0; i < count; i++)
+            service.PlannedMisbehaviours.Enqueue(misbehaviour);
+    }
+}
