@@ -103,25 +103,25 @@ internal sealed class ApprovalApi(HttpContext context) : IApprovalApi
         return seen.IsPending ? await GetAsync(id, cancellationToken) : await AnswerAsync(() => Task.FromResult<Approval>(seen.Decided ?? throw new ProblemException(Problems.NotFound)));
     }
 
-    public Task<ApprovalContract> CancelAsync(Guid id, string? reason, CancellationToken cancellationToken) => AnswerAsync(async () =>
-    {
-        var (body, errors) = (new CancelBody(reason, null), new ValidationErrors());
-        body.Check(errors);
-        ProblemException.ThrowIfAny(errors);
-        return ApprovalIn(await Commands.SendAsync(id, body.CommandOf(Caller), cancellationToken));
-    });
+    public Task<ApprovalContract> CancelAsync(Guid id, string? reason, CancellationToken cancellationToken) =>
+        SendCancelAsync(id, reason, isWithdrawal: false, cancellationToken);
 
-    public async Task<bool> CollectAsync(Guid id, CancellationToken cancellationToken)
+    public Task<ApprovalContract> WithdrawAsync(Guid id, string reason, CancellationToken cancellationToken) =>
+        SendCancelAsync(id, reason, isWithdrawal: true, cancellationToken);
+
+    public Task<ApprovalContract> StartAsync(Guid id, string runKey, CancellationToken cancellationToken) => AnswerAsync(async () =>
+        ApprovalIn(await Starter.StartAsync(id, new ApprovalCommand.Start(Caller, runKey), cancellationToken)));
+
+    public async Task CollectAsync(Guid id, CancellationToken cancellationToken)
     {
         try
         {
             var start = new ApprovalCommand.Start(Caller, ActionStarter.NewRun());
             await AnswerAsync(async () => ApprovalIn(await Starter.CollectAsync(id, start, cancellationToken)));
-            return true;
         }
         catch (RefusedException refused) when (refused.Code == ErrorKind.AlreadyCollected.Code || refused.Code == ErrorKind.Forbidden.Code)
         {
-            return false;
+            // Nothing is left for this caller to collect.
         }
     }
 
@@ -138,18 +138,36 @@ internal sealed class ApprovalApi(HttpContext context) : IApprovalApi
     private static Approval ApprovalIn(CommandResult result) =>
         result.Refusal is { } refusal ? throw new ProblemException(Problems.Of(refusal, result.Approval)) : result.Approval!;
 
+    private Task<ApprovalContract> SendCancelAsync(Guid id, string? reason, bool isWithdrawal, CancellationToken cancellationToken) =>
+        AnswerAsync(async () =>
+        {
+            var (body, errors) = (new CancelBody(reason, null), new ValidationErrors());
+            body.Check(errors);
+            ProblemException.ThrowIfAny(errors);
+            return ApprovalIn(await Commands.SendAsync(id, body.CommandOf(Caller) with { IsWithdrawal = isWithdrawal }, cancellationToken));
+        });
+
+    private ApprovalContract ContractOf(Approval approval)
+    {
+        var view = context.StartCheck().ViewOf(approval);
+        return ApprovalJson.Parse(JsonSerializer.SerializeToUtf8Bytes(view, ApiJson.Types.Of<ApprovalView>()));
+    }
+
     private async Task<ApprovalContract> AnswerAsync(Func<Task<Approval>> call)
     {
         try
         {
-            var view = context.StartCheck().ViewOf(await call());
-            return ApprovalJson.Parse(JsonSerializer.SerializeToUtf8Bytes(view, ApiJson.Types.Of<ApprovalView>()));
+            return ContractOf(await call());
         }
         catch (Exception failure) when (failure is not OperationCanceledException && Problems.Of(failure) is { Kind: var kind } problem && kind != ErrorKind.Internal)
         {
             if (problem.RetryAfter is { } seconds && !context.Response.HasStarted)
                 context.Response.Headers.RetryAfter = seconds.ToString(CultureInfo.InvariantCulture);
-            throw new RefusedException(kind.Code, problem.Detail, problem.Errors) { IsOutcomeUnknown = kind.Status >= 500 };
+            throw new RefusedException(kind.Code, problem.Detail, problem.Errors)
+            {
+                IsOutcomeUnknown = kind.Status >= 500,
+                Approval = kind == ErrorKind.Frozen && problem.Approval is { } frozen ? ContractOf(frozen) : null,
+            };
         }
     }
 }

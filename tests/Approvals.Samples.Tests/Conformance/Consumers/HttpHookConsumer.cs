@@ -90,7 +90,7 @@ internal sealed class HttpHookConsumer : Consumer
             return;
         }
 
-        if (scenario is Scenario.Frozen or Scenario.FrozenBeforeUse)
+        if (scenario is Scenario.Frozen or Scenario.FrozenBeforeUse or Scenario.UsedThenFrozen)
         {
             await (scenario == Scenario.Frozen ? FreezeAsync(server, trial) : FreezeBeforeUseAsync(server, trial));
             return;
@@ -133,6 +133,7 @@ internal sealed class HttpHookConsumer : Consumer
         await run;
     }
 
+    /// <summary>The first hook is the use, and the second is its retry, whose wait ends during the freeze.</summary>
     private async Task FreezeBeforeUseAsync(ConformanceServer server, Trial trial)
     {
         // Hooks share a request only if their waits are equal, and this wait is too short for a vote.
