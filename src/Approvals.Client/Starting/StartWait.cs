@@ -16,6 +16,7 @@ internal sealed class StartWait(Guid id, DecisionWaits waits, ApprovalsClientOpt
     {
         var isOutage = Exchange.CanRetry(obstacle);
         Report(isOutage ? OutageLine(obstacle) : obstacle.Message);
+        cancellationToken.ThrowIfCancellationRequested();
         // The shared wait returns immediately for a cause that only the start knows.
         if (isOutage || obstacle.Code == lastCode)
             await Task.Delay(backoff.Next(obstacle.RetryAfter), options.Time, cancellationToken).ConfigureAwait(false);

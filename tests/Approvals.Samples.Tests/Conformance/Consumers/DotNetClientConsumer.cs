@@ -9,6 +9,9 @@ internal sealed class DotNetClientConsumer : Consumer
 
     public override bool Collects => false;
 
+    /// <summary>A check answers immediately. <see cref="DotNetAskConsumer"/> covers the call that waits.</summary>
+    public override bool CanWait => false;
+
     public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.CallerActs);
 
     public override bool WaitsForSiblings => true;
