@@ -84,9 +84,10 @@ public static class DecisionEndpoints
 
         if (!verdict.HasLapsed)
             return null;
-        // Released clients know only this code here.
+        // Released clients know only this code here, so the detail says who revoked the approval, even if it was erased too.
         context.Response.Headers[StatusHeader] = "expired";
-        return new Problem(ErrorKind.Expired, verdict.Refusal!.Detail);
+        var refusal = decided.Revocation is null ? verdict.Refusal! : Refusal.Expired(decided);
+        return new Problem(ErrorKind.Expired, refusal.Detail);
     }
 }
 

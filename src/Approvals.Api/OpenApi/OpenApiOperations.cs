@@ -22,6 +22,9 @@ internal static class OpenApiOperations
         ErrorKind.InFlight,
     ];
 
+    private static readonly ErrorKind[] ErrorsOfProtectedCalls =
+        [ErrorKind.Forbidden, ErrorKind.ApprovalRequired, ErrorKind.SignInRequired];
+
     /// <summary>A start is checked again instead of being replayed, so the usual rules for keys do not apply to it.</summary>
     private const string StartRoute = "/api/approvals/{id}/start";
 
@@ -156,10 +159,18 @@ internal static class OpenApiOperations
             Add(response, new ResponseHeader(Text(kinds[0].Status), "Retry-After", "In seconds."));
         if (kinds.Contains(ErrorKind.InFlight))
             Add(response, RetryConflictAfter);
-        if (kinds is not [var kind] || !CommonErrors.Contains(kind))
+        if (SharedNameOf(kinds) is not { } name)
             return response;
-        document.AddComponent<IOpenApiResponse>(kind.Code, response);
-        return new OpenApiResponseReference(kind.Code, document);
+        document.AddComponent<IOpenApiResponse>(name, response);
+        return new OpenApiResponseReference(name, document);
+    }
+
+    /// <returns>Null if few operations have these errors.</returns>
+    private static string? SharedNameOf(IReadOnlyList<ErrorKind> kinds)
+    {
+        if (kinds.SequenceEqual(ErrorsOfProtectedCalls))
+            return ErrorKind.ApprovalRequired.Code;
+        return kinds is [var kind] && CommonErrors.Contains(kind) ? kind.Code : null;
     }
 
     private static OpenApiResponse Refusal(IReadOnlyList<ErrorKind> kinds, IOpenApiSchema problem) => new()

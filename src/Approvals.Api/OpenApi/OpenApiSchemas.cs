@@ -41,7 +41,7 @@ internal static class OpenApiSchemas
     {
         var type = Nullable.GetUnderlyingType(context.JsonTypeInfo.Type) ?? context.JsonTypeInfo.Type;
         if (type.IsEnum)
-            schema.Type = (schema.Type ?? default) | JsonSchemaType.String;
+            DescribeEnum(schema);
         else if (type == typeof(Principal))
             (schema.Type, schema.Description) = (JsonSchemaType.String, "A principal in the format user:NAME, group:NAME, or service:NAME.");
         else if (context.JsonTypeInfo.Type == typeof(long) || context.JsonTypeInfo.Type == typeof(int))
@@ -100,6 +100,13 @@ internal static class OpenApiSchemas
 
     /// <summary>The schema of the items of a list or of the values of a dictionary; otherwise the schema itself.</summary>
     private static OpenApiSchema TextOf(OpenApiSchema schema) => (schema.Items ?? schema.AdditionalProperties) as OpenApiSchema ?? schema;
+
+    /// <summary>The generator lists null among the values of a nullable enum, and generated clients would make a name of it.</summary>
+    private static void DescribeEnum(OpenApiSchema schema)
+    {
+        schema.Type = (schema.Type ?? default) | JsonSchemaType.String;
+        schema.Enum = schema.Enum?.Where(value => value is not null).ToList();
+    }
 
     private static void Limit(OpenApiSchema schema, IEnumerable<string> words)
     {
