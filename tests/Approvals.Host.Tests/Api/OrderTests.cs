@@ -31,6 +31,7 @@ public sealed class OrderTests(ApiHost host) : IClassFixture<ApiHost>
         { "POST", $"/api/approvals/{SomeId}/delegate", "{}" },
         { "DELETE", $"/api/approvals/{SomeId}/delegate", "[]" },
         { "POST", $"/api/approvals/{SomeId}/cancel", """{"reason":7}""" },
+        { "POST", $"/api/approvals/{SomeId}/start", "{}" },
         { "POST", $"/api/approvals/{SomeId}/collect", "{}" },
         { "POST", $"/api/approvals/{SomeId}/override", "{}" },
         { "POST", $"/api/approvals/{SomeId}/remind", "[]" },

@@ -129,8 +129,8 @@ public sealed class OlderNodeCompletenessTests
     public async Task Start_has_no_event_while_an_older_node_is_running_and_does_not_exclude_that_node()
     {
         var older = new RunningOlderNode();
-        var gateway = new InMemoryGateway { Collected = new FakeDeliveries() };
         var approved = EventExamples.Approved;
+        var gateway = new InMemoryGateway { Collected = new FakeDeliveries(), Now = approved.UpdatedAt };
         gateway.Store.Put(approved);
         var starter = new ActionStarter(gateway, reader: null!, older, gateway.Collected);
 

@@ -72,6 +72,7 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
         ["DELETE /api/approvals/{id}/delegate"] = null,
         ["POST /api/approvals/{id}/replace"] = """{"from":"user:ann@company.com","to":"user:new@company.com"}""",
         ["POST /api/approvals/{id}/cancel"] = """{"reason":"no"}""",
+        ["POST /api/approvals/{id}/start"] = null,
         ["POST /api/approvals/{id}/collect"] = null,
         ["POST /api/approvals/{id}/override"] = """{"outcome":"approved","reason":"urgent"}""",
         ["POST /api/approvals/{id}/remind"] = null,

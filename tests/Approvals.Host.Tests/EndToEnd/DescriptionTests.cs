@@ -79,6 +79,9 @@ public sealed class DescriptionTests(SqliteServices services) : IClassFixture<Sq
         await Call(200, Ci, "POST /api/approvals/{id}/cancel", await AskAsync(), new { reason = "Superseded." });
         var overridden = await AskAsync();
         await Call(200, Root, "POST /api/approvals/{id}/override", overridden, new { outcome = "approved", reason = "Incident 77." });
+        await Call(409, Ci, "POST /api/approvals/{id}/start", id);
+        await Call(408, Ci, "POST /api/approvals/{id}/start", await AskAsync());
+        await Call(200, Ci, "POST /api/approvals/{id}/start", overridden, new { reportsResult = true });
         await Call(200, Ci, "POST /api/approvals/{id}/result", overridden, new { outcome = "failed", exitCode = 1, message = "Disk full" });
         await Call(409, Ci, "POST /api/approvals/{id}/result", overridden, new { outcome = "succeeded" });
         await Call(200, Ci, "POST /api/approvals/{id}/revoke", overridden, new { reason = "Wrong build." });

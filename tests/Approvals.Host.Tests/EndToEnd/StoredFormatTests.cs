@@ -73,8 +73,18 @@ public sealed partial class StoredFormatTests : IDisposable
         foreach (var line in lines.Skip(1))
         {
             var path = line.GetProperty("path").GetString()!;
-            var now = (await service.GetAsync(UserOf(line.GetProperty("as")), path)).Expect(line.GetProperty("status").GetInt32());
+            var now = await service.GetAsync(UserOf(line.GetProperty("as")), path);
             var expected = format == 6 ? WithTimePerStage(line.GetProperty("answer"), lines[0]) : line.GetProperty("answer");
+            var wasUsableAfterErasure = IsErasedAndApproved(expected);
+            if (wasUsableAfterErasure && path.EndsWith("/gate", StringComparison.Ordinal))
+            {
+                now.ExpectProblem(410, "expired");
+                continue;
+            }
+
+            now.Expect(line.GetProperty("status").GetInt32());
+            if (wasUsableAfterErasure)
+                expected = AsRevoked(expected);
             differences.AddRange(Compare(path, expected, now.Json, waiting.ContainsKey));
         }
 
@@ -260,6 +270,19 @@ public sealed partial class StoredFormatTests : IDisposable
         var opened = (await service.GetAsync(Auditor, PathTo("timeoutInFirstStage", "").TrimEnd('/'))).Expect(200).Json;
         var time = opened.GetProperty("deadline").GetDateTimeOffset() - opened.GetProperty("updatedAt").GetDateTimeOffset();
         time.ShouldBe(TimeSpan.FromDays(1), "the second stage has its full time");
+    }
+
+    /// <summary>Versions before 0.6.0 let an action run under an erased approval. By ADR 0017, it counts as revoked.</summary>
+    private static bool IsErasedAndApproved(JsonElement answer) =>
+        answer.ValueKind == JsonValueKind.Object
+        && answer.TryGetProperty("effectiveStatus", out var status) && status.ValueEquals("approved")
+        && answer.GetProperty("title").ValueEquals("(erased)");
+
+    private static JsonElement AsRevoked(JsonElement answer)
+    {
+        var approval = JsonNode.Parse(answer.GetRawText())!;
+        approval["effectiveStatus"] = "revoked";
+        return JsonSerializer.SerializeToElement(approval);
     }
 
     /// <summary>Version 0.4.0 rejected at the deadline if a later stage had its own time. By ADR 0012, that stage opens instead.</summary>

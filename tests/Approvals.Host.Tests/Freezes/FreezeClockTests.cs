@@ -1,3 +1,4 @@
+using Approvals.Application.Starting;
 using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Holds;
@@ -23,8 +24,9 @@ public sealed class FreezeClockTests
 
         clock.Observe(end.AddSeconds(-secondsBehind), time.GetTimestamp());
 
-        clock.StatusOf(approval).ShouldBe(expected);
-        (clock.HoldOf(approval) is null).ShouldBe(expected == EffectiveStatus.Approved);
+        var view = new StartCheck(clock, cache: null!).ViewOf(approval);
+        view.EffectiveStatus.ShouldBe(expected);
+        (view.Hold is null).ShouldBe(expected == EffectiveStatus.Approved);
     }
 
     private sealed class StoppedTime : TimeProvider

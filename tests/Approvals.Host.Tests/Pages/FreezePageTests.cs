@@ -54,13 +54,15 @@ public sealed class FreezePageTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Unused_approval_is_on_hold_until_it_is_exempted_with_a_reason()
+    public async Task Frozen_approval_stays_approved_and_cannot_start_until_it_is_exempted_with_a_reason()
     {
         var request = await AskAsync();
         await ApproveAsync(request);
         (await olga.TextAsync(request)).ShouldNotContain("Exempt");
         await FreezeAsync();
-        (await olga.TextAsync(request)).ShouldContain("On hold", Case.Sensitive);
+        var frozen = await olga.TextAsync(request);
+        frozen.ShouldContain("New starts under this approval are frozen");
+        frozen.ShouldNotContain("On hold");
         var exempt = request + "/exempt";
         var question = await olga.GetAsync(exempt);
         question.VisibleText().ShouldContain("it can start immediately");
@@ -69,7 +71,7 @@ public sealed class FreezePageTests : IAsyncLifetime
         var page = await LocalSite.FollowAsync(olga, await olga.SubmitAsync(question, exempt, ("reason", "Hotfix")));
 
         page.VisibleText().ShouldContain("exempted the request from a freeze");
-        page.VisibleText().ShouldNotContain("On hold");
+        page.VisibleText().ShouldNotContain("New starts under this approval are frozen");
     }
 
     [Fact]

@@ -49,6 +49,7 @@ internal sealed class RandomHistory(RestoredSite server, Random random)
                 () => Site.CallAsync(Voter, HttpMethod.Delete, Request + "/vote"),
                 () => PostAsync(Root, Request + Pick(["/cancel", "/revoke", "/erase"]), Reason),
                 () => PostAsync(Ci, Request + "/collect"),
+                () => PostAsync(Ci, Request + "/start"),
                 () => PostAsync(Ci, Request + "/redeem", new { audience = "vault" }),
                 () => PostAsync(Voter, Request + "/approve", new { allowance = new { uses = 2, forMs = 3_600_000 } }),
                 () => PostAsync(Root, $"/api/people/{Pick([.. Passwords.Select(known => known.Name), "nobody"])}/sign-out"),

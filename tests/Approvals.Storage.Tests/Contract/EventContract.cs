@@ -102,6 +102,7 @@ public abstract class EventContract : JournalContract
         yield return (Staged() with { Escalation = [new EscalationLevel(3_600_000, [Principal.User("cto")])] }, [new ApprovalCommand.RunDueTimers(), Some.Cancel("late")]);
         yield return (Staged() with { Policy = new PolicyReference("deploy", 1), Initiator = Principal.User("eve"), Concurrency = "checkout", ValidForMs = 60_000 }, [
             new ApprovalCommand.Override(Some.Operator, Outcome.Approved, "break glass"),
+            new ApprovalCommand.Start(Some.Requester, "run"),
             new ApprovalCommand.Redeem(Some.Requester, "vault") { IsAudienceAllowed = true, TokenId = Guid.CreateVersion7(), KeyId = "key-1", LifetimeMs = 5_000 },
             new ApprovalCommand.Revoke(Some.Operator, "wrong build"),
             new ApprovalCommand.ReportResult(Some.Requester, ResultOutcome.Failed) { ExitCode = 1, Message = "The check failed." },
