@@ -84,6 +84,31 @@ public sealed class HttpExampleTests(LiveService service)
         runKey.ShouldNotBe(keys.First());
     }
 
+    [Fact]
+    public async Task Dropped_connection_is_retried_with_the_same_key()
+    {
+        var keys = new ConcurrentQueue<string>();
+        await using var proxy = await FakeProxy.StartAsync(app => app.Run(context =>
+        {
+            if (context.Request.Path == "/api/approvals")
+                return Created().ExecuteAsync(context);
+            keys.Enqueue(context.Request.Headers["Idempotency-Key"].ToString());
+            context.Response.Headers["Approval-Status"] = keys.Count == 1 ? "pending" : "approved";
+            if (keys.Count == 1)
+                return Results.StatusCode(StatusCodes.Status408RequestTimeout).ExecuteAsync(context);
+            if (keys.Count == 2)
+                context.Abort();
+            return Task.CompletedTask;
+        }));
+
+        await using var run = Start(WithNextLine(), proxy.Urls.Single());
+
+        (await run.ExitAsync()).ShouldBe(0, run.Output);
+        run.Output.Split('\n').Count(line => line == HttpExampleConsumer.Action).ShouldBe(1);
+        keys.Count.ShouldBe(3);
+        keys.Distinct(StringComparer.Ordinal).ShouldHaveSingleItem();
+    }
+
     private static IResult Created() => Results.Created("/api/approvals/4711", new { id = "4711" });
 
     private static string WithNextLine() => $"set -euo pipefail\n{HttpExampleConsumer.Example}echo {NextLine}";

@@ -10,13 +10,15 @@ internal sealed class HttpExampleConsumer : Consumer
 
     public const string Refusal = "Not started";
 
-    /// <summary>How curl reports a final refusal by the server, or a dropped connection.</summary>
-    private static readonly string[] Causes = ["returned error: 409", "returned error: 410", "curl: (52)", "curl: (56)"];
+    /// <summary>How curl reports a final refusal by the server.</summary>
+    private static readonly string[] Causes = ["returned error: 409", "returned error: 410"];
 
     public static string Example =>
         File.ReadAllText(Path.Combine(LiveService.Root, "README.md")).Split("\n## Use the API\n")[1].Split("```bash\n")[1].Split("```")[0];
 
     public override string Name => "HTTP example";
+
+    public override bool WaitsOutOutages => true;
 
     public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.CallerActs);
 
