@@ -64,7 +64,8 @@ public sealed record FreezeSet(long Changes, IReadOnlyList<Freeze> All)
     {
         { Request.Administration: not null } => false,
         Approval.Pending => true,
-        Approval.Decided { Decision.Cause: not Cause.Override } => approval.EffectiveStatusAt(now) == EffectiveStatus.Approved,
+        Approval.Decided { Decision.Cause: not Cause.Override, Erased: false } =>
+            approval.EffectiveStatusAt(now) == EffectiveStatus.Approved,
         _ => false,
     };
 

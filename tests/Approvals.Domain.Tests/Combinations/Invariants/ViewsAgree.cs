@@ -44,14 +44,15 @@ internal static class ViewsAgree
     {
         var read = world.Read(request);
         var current = StatusForPrograms(world, request, status);
-        var isStartHeld = status is EffectiveStatus.Approved && world.IsFrozen(request);
+        var isErased = request.Ledger.Has<ApprovalEvent.Erased>();
+        var isStartHeld = status is EffectiveStatus.Approved && !isErased && world.IsFrozen(request);
         var verdict = StartRules.Judge(request.State, world.Snapshot, world.Now);
         var requester = world.CallerOf(request.Submission.Requester);
         var started = world.Try(request, new ApprovalCommand.Start(requester, request.Starts.FirstOrDefault()?.Run ?? "new"));
         var actions = AvailableActions.Of(read, Cast.Operator, world.Now);
         var voters = Cast.Names.Select(world.CallerOf);
         var redeemed = world.Try(request, Redemptions.Of(requester, "unused audience"));
-        var isRedeemable = !request.Submission.HasOwnRules && !request.Ledger.Has<ApprovalEvent.Erased>();
+        var isRedeemable = !request.Submission.HasOwnRules && !isErased;
         var recorded = request.Ledger.Decision?.Outcome.ToString() ?? nameof(ApprovalStatus.Pending);
         return
         [
@@ -62,7 +63,7 @@ internal static class ViewsAgree
             ("the verdict wait", verdict is StartVerdict.Wait == (current is EffectiveStatus.Pending)),
             ("starting", started.Refusal is null == verdict is StartVerdict.Go),
             // A requester whose name was erased is refused like a stranger.
-            ("the refusal of a start", started.Refusal == verdict.Refusal || request.Ledger.Has<ApprovalEvent.Erased>()),
+            ("the refusal of a start", started.Refusal == verdict.Refusal || isErased),
             ("startHold", (ApprovalView.Of(read, world.Now).StartHold is not null) == isStartHeld),
             ("the Approve button", voters.All(by => IsAsked(AvailableActions.Of(read, by, world.Now)) == request.Inbox.Lists(by))),
             ("the Cancel button", actions.Cancel.IsOpen == (status is EffectiveStatus.Pending)),
