@@ -71,7 +71,8 @@ def cpu_milliseconds(server: Server) -> float:
 def launch(
         assembly: str, engine: str, cleanup: contextlib.ExitStack) -> Server:
     folder = pathlib.Path(cleanup.enter_context(tempfile.TemporaryDirectory()))
-    database = Postgres(folder) if engine == "postgres" else Sqlite(folder)
+    database: Postgres | Sqlite = (
+        Postgres(folder) if engine == "postgres" else Sqlite(folder))
     cleanup.callback(database.stop)
     return Server(assembly, database, folder, cleanup)
 

@@ -88,9 +88,9 @@ public sealed class DecisionContext(Guid id, Approval? approval, DateTimeOffset 
     /// <summary>Gives the approval to a run, and makes the commit fail if another run has it.</summary>
     internal void Claim(string run, bool isFirst)
     {
-        var approval = (Approval.Decided)Approval!;
-        start = new RunStart(run, approval.UpdatedAt > Now ? approval.UpdatedAt : Now, isFirst);
-        Approval = approval with { CollectedBy = run, CollectedAt = isFirst ? start.At : approval.CollectedAt };
+        var decided = (Approval.Decided)Approval!;
+        start = new RunStart(run, decided.UpdatedAt > Now ? decided.UpdatedAt : Now, isFirst);
+        Approval = decided with { CollectedBy = run, CollectedAt = isFirst ? start.At : decided.CollectedAt };
     }
 
     /// <summary>Makes the database reject the result before this time.</summary>
