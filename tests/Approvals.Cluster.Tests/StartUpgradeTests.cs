@@ -42,7 +42,10 @@ public sealed class StartUpgradeTests(ITestOutputHelper output)
         (await Ann.PostAsync(older, recorded + "/revoke", new { reason = "Done" })).Status.ShouldBe(200);
         (await Ci.GetAsync(older, recorded + "/audit")).Status.ShouldBe(200);
         (await Ci.GetAsync(older, "/api/approvals/history")).Status.ShouldBe(200);
-        (await Ci.GetAsync(older, recorded + "/receipt")).Text("code").ShouldBe("not-verified");
+        using var request = new HttpRequestMessage(HttpMethod.Get, recorded + "/receipt");
+        request.Headers.Authorization = new("Bearer", Ci.Token);
+        using var receipt = await older.SendAsync(request);
+        receipt.IsSuccessStatusCode.ShouldBeTrue();
     }
 
     /// <returns>The path of an approval whose journal has the event.</returns>

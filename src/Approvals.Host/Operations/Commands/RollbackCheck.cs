@@ -8,8 +8,8 @@ internal static class RollbackCheck
     private const string Part = "rollback";
 
     /// <summary>The functions of the previous release that cannot read the event "started".</summary>
-    private const string Limits = "For a request that this version started, it cannot issue a receipt, show the whole timeline, "
-        + "verify or export the audit log, rebuild, or export or erase a person";
+    private const string Limits = "For a request that this version started, it cannot show the whole timeline, rebuild, "
+        + "carry the start over in a restore, export evidence of an override, or export or erase a person";
 
     public static async Task<Finding> RunAsync(IServiceProvider storage, CancellationToken cancellationToken)
     {
