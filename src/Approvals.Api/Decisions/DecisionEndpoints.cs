@@ -91,20 +91,6 @@ public static class DecisionEndpoints
     }
 }
 
-public sealed record DecisionRequest(HttpContext Context, Guid Id, TimeSpan Wait)
-{
-    public static ValueTask<DecisionRequest> BindAsync(HttpContext context)
-    {
-        var id = context.GetRequiredId();
-        var query = new QueryReader(context.Request);
-        var wait = ReadWait(query);
-        query.ThrowIfInvalid();
-        return ValueTask.FromResult(new DecisionRequest(context, id, wait));
-    }
-
-    public static TimeSpan ReadWait(QueryReader query) => TimeSpan.FromSeconds(query.Number("wait", 0, (int)DecisionWait.Longest.TotalSeconds, 0));
-}
-
 /// <summary>
 /// For workflow engines that read only the status code. By default only an approval gives a success code, so that an engine does not continue without
 /// one.
