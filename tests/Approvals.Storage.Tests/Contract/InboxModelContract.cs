@@ -93,7 +93,9 @@ public abstract class InboxModelContract : JournalContract
         foreach (var (request, before, result) in world.Commits[stored..])
         {
             var chained = before is null ? null : before with { HeadHash = headHashes[request.Id] };
-            var entry = JournalEntryFactory.Create(request.Id, chained, [result], null);
+            // A start without an event keeps the hash of the previous state.
+            var after = result.After! with { HeadHash = chained?.HeadHash ?? "" };
+            var entry = JournalEntryFactory.Create(request.Id, chained, [result with { After = after }], null);
             // Histories have their own clock and freezes, so the database must not compare them with the real ones.
             (await AppendAsync(entry with { NotBefore = null, NotAfter = null, FreezeChanges = null })).ShouldBeTrue();
             headHashes[request.Id] = entry.After.HeadHash;
