@@ -46,12 +46,20 @@ export function decide(name: readonly string[], request: CreateApproval, options
 /** Starts the approvals among these decisions. An approval that has expired or was revoked in the meantime becomes a denial. */
 export function confirm(decisions: readonly Decision[], options: RunOptions): Promise<Decision[]> {
   const runKey = newKey();
-  return whenAllowed(options, () => startAll(decisions, runKey, options));
+  const step = () => startAll(decisions, runKey, options);
+  if (decisions.length > 1) return whenAllowed(options, step);
+  return gateOf(options).client[startLoop].repeat(step, options.signal);
 }
 
-/** Repeats the whole step after each wait for a freeze or for the server. */
+/**
+ * Repeats a step that covers several approvals after each wait for a freeze or for the server. The step must pass twice in a row, because
+ * one approval can be revoked after its call, and before the call for another.
+ */
 export function whenAllowed<R>(options: RunOptions, step: () => Promise<R>): Promise<R> {
-  return gateOf(options).client[startLoop].repeat(step, options.signal);
+  return gateOf(options).client[startLoop].repeat(async () => {
+    await step();
+    return step();
+  }, options.signal);
 }
 
 /** One attempt of `confirm`, for use in `whenAllowed`. */

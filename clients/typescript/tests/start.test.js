@@ -231,6 +231,25 @@ test("LangGraph checks an earlier approval again after a freeze", async (t) => {
   await stopped;
 });
 
+test("LangGraph notices a revocation between the check of an earlier approval and the next start", async () => {
+  const ids = [];
+  let revoked;
+  const { own } = observedGate((route) => route === "start" && ids.length === 2 && (revoked ??= approver.revoke(ids[0], "Too late.")));
+  const node = () => {
+    interrupt({ title: "first", approvers });
+    interrupt({ title: "second", approvers });
+    assert.fail("The action ran.");
+  };
+  const graph = new StateGraph(Annotation.Root({ log: Annotation() })).addNode("node", node).addEdge(START, "node");
+  const onAsked = ({ id }) => {
+    ids.push(id);
+    void approver.approve(id);
+  };
+  const config = { configurable: { thread_id: crypto.randomUUID() } };
+  const run = runApproved(graph.compile({ checkpointer: new MemorySaver() }), {}, config, { gate: own, onAsked });
+  await assert.rejects(run, { code: "revoked" });
+});
+
 test("A job that is stopped withdraws its request, and its next run asks again", async (t) => {
   const step = crypto.randomUUID();
   const job = new Program(t, "cancelled-job.js", step);
