@@ -81,7 +81,7 @@ public sealed class DecisionContext(Guid id, Approval? approval, DateTimeOffset 
         return Freezes;
     }
 
-    /// <summary>Like <see cref="ConsultFreezes"/>, for a command that lets an action run. Unknown freezes are a programming error.</summary>
+    /// <summary>Like <see cref="ConsultFreezes"/>, for a command that lets an action run. Throws if the freezes are unknown.</summary>
     internal FreezeSet RequireFreezes() =>
         Freezes is null ? throw new InvalidOperationException("This command cannot be decided without the freezes.") : ConsultFreezes();
 

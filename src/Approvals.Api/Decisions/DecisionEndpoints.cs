@@ -41,7 +41,8 @@ public static class DecisionEndpoints
             .WithQuery("cancelled", "The status code to return if the request is cancelled. Defaults to 410.");
     }
 
-    private static async Task<Results<ApprovalAnswer, NoContent, Problem>> Decision(DecisionRequest request, DecisionWait waiting, StartCheck check)
+    private static async Task<Results<ApprovalAnswer, NoContent, Problem>> Decision(
+        DecisionRequest request, DecisionWait waiting, StartCheck check)
     {
         var seen = await waiting.ForAsync(request.Id, request.Context, request.Wait);
         if (!seen.IsKnown)
@@ -54,7 +55,8 @@ public static class DecisionEndpoints
         return TypedResults.NoContent();
     }
 
-    private static async Task<Results<ApprovalAnswer, Problem>> Gate(GateRequest request, DecisionWait waiting, IApprovalReader reader, StartCheck check)
+    private static async Task<Results<ApprovalAnswer, Problem>> Gate(
+        GateRequest request, DecisionWait waiting, IApprovalReader reader, StartCheck check)
     {
         var seen = await waiting.ForAsync(request.Id, request.Context, request.Wait);
         if (seen is { IsPending: true, HasExpired: true })

@@ -74,7 +74,8 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time, ILo
     /// <param name="since">The migration from which on a program knows the feature.</param>
     private sealed class Question(SqlDatabase database, TimeProvider time, ILogger? log, int since)
     {
-        // A node that is silent for longer was removed by the others, and ends when it comes back. One that starts is found a second after its first heartbeat.
+        // A node that is silent for longer has been removed by the others, and shuts down when it returns.
+        // A starting node is detected one second after its first heartbeat.
         private readonly string isUp = database.Dialect.Either(
             $"""
             EXISTS (

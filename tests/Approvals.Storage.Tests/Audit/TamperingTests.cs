@@ -116,7 +116,8 @@ public sealed class TamperingTests
                 var state = JsonSerializer.Deserialize(database.States[id], DomainJson.Compact.ApprovalSnapshot)!;
                 var outcome = state.Decision?.Outcome == Outcome.Approved ? Outcome.Rejected : Outcome.Approved;
                 database.States[id] = JsonSerializer.Serialize(
-                    state with { Decision = new StoredDecision(outcome, Cause.Votes, []) { At = state.UpdatedAt } }, DomainJson.Compact.ApprovalSnapshot);
+                    state with { Decision = new StoredDecision(outcome, Cause.Votes, []) { At = state.UpdatedAt } },
+                    DomainJson.Compact.ApprovalSnapshot);
                 break;
             default:
                 // Another event with a right record, as the service would have written it.
