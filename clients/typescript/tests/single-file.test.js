@@ -17,14 +17,14 @@ test("A start waits for the vote, and only its own run can repeat it", async () 
   await assert.rejects(approvals.start(id), { code: "already-collected" });
 });
 
-test("A rejection stops the start, and its reason is reported", async () => {
+test("A rejected request does not start, and its reason is reported", async () => {
   const id = await request();
   await approver.reject(id, "Tests are red.");
   await assert.rejects(approvals.start(id), { code: "not-approved", message: /Tests are red/ });
   assert.equal((await approvals.get(id)).collectedAt, null);
 });
 
-test("A revocation stops the start", async () => {
+test("A revoked approval does not start", async () => {
   const id = await request();
   await approver.approve(id);
   await approver.revoke(id, "Wrong build.");

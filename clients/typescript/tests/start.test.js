@@ -59,7 +59,7 @@ test("A gate makes no call after its start", async () => {
   assert.deepEqual(atAction, ["approvals", "decision", "start", ...fallback]);
 });
 
-test("A rejection stops the start, and its key does not ask again", async () => {
+test("A rejected request does not start, and its key does not ask again", async () => {
   const key = crypto.randomUUID();
   const create = () => gate.client.createUntilCollected({ title: "Deploy", approvers }, key);
   const { id } = await create();
@@ -68,7 +68,7 @@ test("A rejection stops the start, and its key does not ask again", async () => 
   assert.equal((await create()).id, id);
 });
 
-test("A revocation stops the start, even if the same run has started before", async () => {
+test("A revoked approval does not start, even if the same run has started before", async () => {
   const id = await approved();
   await gate.start(id, { idempotencyKey: "run" });
   await approver.revoke(id, "Wrong build.");
@@ -76,7 +76,7 @@ test("A revocation stops the start, even if the same run has started before", as
   await assert.rejects(gate.start(id, { idempotencyKey: "run" }), { code: "revoked", message });
 });
 
-test("An expiry stops the start", async () => {
+test("An expired approval does not start", async () => {
   const id = await approved({ approvers, validForMs: 1 });
   await expiry(id);
   await assert.rejects(gate.start(id), { code: "expired" });
