@@ -25,7 +25,8 @@ internal sealed class ApprovalChecks(
     {
         var unused = approvals.FindAll(IsUnused);
         // No approval is used up for a job that has changed, or that another approval stops.
-        if (approvals.Exists(approval => approval.Change is not null) || (unused.Count > 0 && approvals.Count > 1))
+        // Several approvals need two passes, because one can be revoked after its call and before the call for another.
+        if (approvals.Exists(approval => approval.Change is not null) || approvals.Count > 1)
         {
             var stopping = await CheckAsync(approvals).ConfigureAwait(false);
             if (stopping.Count > 0)
