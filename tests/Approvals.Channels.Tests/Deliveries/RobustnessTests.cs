@@ -161,7 +161,8 @@ public abstract class RobustnessTests(string provider) : IAsyncLifetime
         {
             Delivery = DeliveryNode.Patient with { PerDestination = 2, Concurrency = 4, SendTimeout = TimeSpan.FromSeconds(0.5), Lease = TimeSpan.FromSeconds(1) },
             Retry = Soon,
-            Digest = new DigestOptions { After = 3, Window = TimeSpan.FromMilliseconds(300) },
+            // The window outlasts the test, so that a digest forms however slowly the messages arrive.
+            Digest = new DigestOptions { After = 3, Window = TimeSpan.FromHours(1) },
             Breaker = new BreakerOptions { Failures = 1, Pause = TimeSpan.FromMilliseconds(50), LongestPause = TimeSpan.FromMilliseconds(50) },
         };
         var node = await StartAsync(options, services =>
@@ -175,14 +176,25 @@ public abstract class RobustnessTests(string provider) : IAsyncLifetime
         // Every fifth call fails and opens the breaker, so that the waiting deliveries have to be rescheduled.
         var calls = 0;
         webhook.Answer = (_, _) => Interlocked.Increment(ref calls) % 5 == 0 ? FakeChannel.Later() : FakeChannel.Delivered;
-        var ids = await CreateAsync(node, 40, SomeRequests.OfAnn("email", "webhook"));
-        foreach (var id in ids)
-            await node.LogAsync(id, all => all.Count == 2 && all.All(delivery => delivery.Status == DeliveryStatus.Sent));
+        var ids = await CreateAndDeliverAsync(40);
         email.Messages.SelectMany(message => message.Digest.Append(message)).Select(message => message.ApprovalId).Distinct().Order().ShouldBe(ids.Order());
         queue!.Thrown.Count.ShouldBe(14, string.Join(", ", queue.Thrown));
         // These are more deliveries than there are places, so they need the places that the earlier ones have freed.
-        foreach (var id in await CreateAsync(node, 10, SomeRequests.OfAnn("email", "webhook")))
-            await node.LogAsync(id, all => all.Count == 2 && all.All(delivery => delivery.Status == DeliveryStatus.Sent));
+        await CreateAndDeliverAsync(10);
+
+        async Task<Guid[]> CreateAndDeliverAsync(int count)
+        {
+            var created = await CreateAsync(node, count, SomeRequests.OfAnn("email", "webhook") with { TimeoutMs = null });
+            foreach (var id in created)
+                await Eventually.Async(() => IsDeliveredAsync(id), because: "a message did not arrive");
+            return created;
+        }
+
+        async Task<bool> IsDeliveredAsync(Guid id)
+        {
+            await Databases.EndDigestWaitsAsync(database);
+            return await node.LogAsync(id) is [{ Status: DeliveryStatus.Sent }, { Status: DeliveryStatus.Sent }];
+        }
     }
 
     [Fact]

@@ -30,6 +30,12 @@ internal static class Databases
     public static Task EndWaitsAsync(DatabaseOptions database) => ExecuteAsync(
         database, now => $"UPDATE approval_notifications SET next_attempt_at = {now} WHERE status = 'pending' AND lease_until IS NULL AND next_attempt_at > {now}");
 
+    /// <summary>Makes the deliveries that wait for a digest due now. Retries keep their times.</summary>
+    public static Task EndDigestWaitsAsync(DatabaseOptions database) => ExecuteAsync(database, now => $"""
+        UPDATE approval_notifications SET next_attempt_at = {now}
+        WHERE status = 'pending' AND held AND lease_until IS NULL AND next_attempt_at > {now}
+        """);
+
     /// <summary>Ends all leases, as if their time had passed.</summary>
     public static Task ExpireLeasesAsync(DatabaseOptions database) => ExecuteAsync(
         database, now => $"UPDATE approval_notifications SET lease_until = {now}, next_attempt_at = {now} WHERE lease_until > {now}");
