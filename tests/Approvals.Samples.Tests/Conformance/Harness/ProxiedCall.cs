@@ -25,7 +25,8 @@ internal sealed class ProxiedCall(string method, string path)
 
     public bool IsAbout(string id) => path.Contains(id, StringComparison.Ordinal);
 
-    public bool RevealsDecision(string id) => Answer?.RevealsDecision(id, path) == true;
+    /// <summary>A consumer that polls by repeating its create can find the approval already expired. That refusal has no ID.</summary>
+    public bool RevealsDecision(string id) => Answer is { } answer && (answer.RevealsDecision(id, path) || (IsCreate && answer.IsExpired));
 
     public override string ToString() => $"{method} {path}: {(IsDropped ? "dropped" : $"{Answer?.Status}")}";
 }

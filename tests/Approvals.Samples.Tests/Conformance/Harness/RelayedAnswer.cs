@@ -6,6 +6,8 @@ namespace Approvals.Samples.Tests.Conformance;
 /// <summary>A complete HTTP response, which can be held before it is passed on.</summary>
 internal sealed record RelayedAnswer(int Status, IReadOnlyDictionary<string, string> Headers, byte[] Body)
 {
+    public bool IsExpired => Status == StatusCodes.Status409Conflict && JsonElement.Parse(Body).GetProperty("code").ValueEquals("expired");
+
     /// <summary>Whether this answer to a call of <paramref name="path"/> reveals that the request is no longer pending.</summary>
     public bool RevealsDecision(string id, string path)
     {
