@@ -93,7 +93,7 @@ internal sealed class CommandLine(
             new("Requester commands",
             [
                 RequestCommand.Build(session), RunCommand.Build(session), WaitCommand.Build(session), CancelCommand.Build(session),
-                RevokeCommand.Build(session), RedeemCommand.Build(session), WorkflowCommand.Build(session),
+                RevokeCommand.Build(session), ReleaseCommand.Build(session), RedeemCommand.Build(session), WorkflowCommand.Build(session),
             ]),
             new("Approver commands",
             [

@@ -24,7 +24,7 @@ internal static class ExitCodes
     /// <summary>There was no decision within the time that the caller wanted to wait.</summary>
     public const int Pending = 13;
 
-    /// <summary>The request was approved, but the approval has expired, was revoked or cannot be used for the command.</summary>
+    /// <summary>The approval has expired, was revoked or superseded, or cannot be used for the command.</summary>
     public const int Expired = 14;
 
     /// <summary>Ended by SIGHUP (128 and its number), which says that the terminal was closed.</summary>
@@ -45,7 +45,7 @@ internal static class ExitCodes
 
     public static int OfRefusal(string code) => code switch
     {
-        ErrorCodes.Expired or ErrorCodes.Revoked => Expired,
+        ErrorCodes.Expired or ErrorCodes.Revoked or ErrorCodes.Superseded => Expired,
         ErrorCodes.Frozen => Pending,
         _ => Error,
     };

@@ -29,6 +29,7 @@ internal static class ApprovalCheck
     /// <param name="current">An approval that was just read. Without an effective status, the action must not run.</param>
     public static ApprovalsException? RefusalOf(Approval current) => current.EffectiveStatus switch
     {
+        _ when current.IsSuperseded => Refusal(current, HttpStatusCode.Conflict, ErrorCodes.Superseded, DescribeSuccessor(current)),
         _ when current.IsFrozen => Refusal(current, HttpStatusCode.Conflict, ErrorCodes.Frozen, DescribeFreeze(current)),
         _ when current.IsErased => Refusal(current, HttpStatusCode.Gone, ErrorCodes.Erased, "The approval was erased."),
         EffectiveStatus.Approved => null,
@@ -53,6 +54,9 @@ internal static class ApprovalCheck
         var reason = decided.Decision?.SupersededBy is { } newer ? $"superseded by approval {newer}." : decided.Decision?.Reason;
         return $"The request was {decided.Status.ToString().ToLowerInvariant()} ({decided.Decision?.Cause}){Ending(reason)}";
     }
+
+    public static string DescribeSuccessor(Approval superseded) =>
+        $"A newer request in the same concurrency group has started: {superseded.SupersededBy}. This one can no longer start.";
 
     private static string DescribeFreeze(Approval frozen) => (frozen.StartHold ?? frozen.Hold)?.Describe() ?? "On hold for a freeze.";
 

@@ -18,6 +18,7 @@ namespace Approvals.Client;
 /// </remarks>
 public sealed class ApprovalsClient
 {
+    private readonly Exchange exchange;
     private readonly Repeater repeater;
     private readonly DecisionWaits waits;
     private readonly Func<EventStream> newStream;
@@ -44,7 +45,7 @@ public sealed class ApprovalsClient
     {
         ArgumentNullException.ThrowIfNull(http);
         options ??= new ApprovalsClientOptions();
-        var exchange = new Exchange(http, options);
+        exchange = new Exchange(http, options);
         repeater = new Repeater(exchange, options);
         waits = new DecisionWaits(http, exchange, options);
         newStream = () => new EventStream(http, exchange, options);
@@ -78,7 +79,7 @@ public sealed class ApprovalsClient
 
     /// <summary>
     /// Waits until the approved action may start, and records the start, so that no other run can use the approval. Run the action
-    /// immediately after this call returns. It waits for the decision, for the end of a freeze and for the server, without a time limit.
+    /// immediately after this call returns. It waits for the decision, a freeze, another run and the server, without a time limit.
     /// </summary>
     /// <param name="id">The approval.</param>
     /// <param name="runKey">
@@ -89,18 +90,44 @@ public sealed class ApprovalsClient
     /// <param name="cancellationToken">Ends the wait; the request stays as it is.</param>
     /// <returns>The approval, whose <see cref="Approval.EffectiveStatus"/> is approved.</returns>
     /// <exception cref="ApprovalsException">
-    /// The action must not run: 403 unless the caller is the requester, 409 <c>not-approved</c> (rejected or cancelled) or
-    /// <c>already-collected</c>, or 410 <c>expired</c>, <c>revoked</c> or <c>erased</c>.
+    /// The action must not run: 403 unless the caller is the requester, 409 <c>not-approved</c> (rejected or cancelled),
+    /// <c>already-collected</c> or <c>superseded</c>, or 410 <c>expired</c>, <c>revoked</c> or <c>erased</c>.
     /// </exception>
-    public Task<Approval> StartAsync(Guid id, string? runKey = null, CancellationToken cancellationToken = default)
-    {
-        var key = runKey ?? singleUse.Keys.Find(id) ?? StartLoop.NewRunKey();
-        return Starts.RunAsync(id, () => Starts.TryStartAsync(id, key, cancellationToken), options.OnWait, limit: null, cancellationToken);
-    }
+    public Task<Approval> StartAsync(Guid id, string? runKey = null, CancellationToken cancellationToken = default) =>
+        WaitAndStartAsync(id, runKey, reportsResult: false, cancellationToken);
+
+    /// <summary>
+    /// Like <see cref="StartAsync"/>, but newer runs of the request's concurrency group then wait until you call
+    /// <see cref="ReportResultAsync"/>. Report a result even if the action fails.
+    /// </summary>
+    /// <param name="id">The approval.</param>
+    /// <param name="runKey">See <see cref="StartAsync"/>.</param>
+    /// <param name="cancellationToken">Ends the wait; the request stays as it is.</param>
+    /// <returns>The approval, whose <see cref="Approval.EffectiveStatus"/> is approved.</returns>
+    /// <exception cref="ApprovalsException">The action must not run. See <see cref="StartAsync"/>.</exception>
+    public Task<Approval> StartReportingResultAsync(Guid id, string? runKey = null, CancellationToken cancellationToken = default) =>
+        WaitAndStartAsync(id, runKey, reportsResult: true, cancellationToken);
+
+    /// <summary>Frees a concurrency group from a run that has died without a result. It does not stop that run.</summary>
+    /// <param name="id">The approval that waits.</param>
+    /// <param name="running">Its <see cref="Approval.Running"/>. If that run has already ended, nothing changes.</param>
+    /// <param name="reason">Why, 1 to 4000 characters.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    /// <returns>The approval that waited.</returns>
+    /// <exception cref="ApprovalsException">403 unless the caller may revoke the approval, or 409 or 410 if it cannot start.</exception>
+    public Task<Approval> ReleaseAsync(Guid id, Guid running, string reason, CancellationToken cancellationToken = default) => ChangeAsync(
+        Call.Post(PathOf(id, "/release"), new ReleaseBody(running, reason), ClientJson.Default.ReleaseBody), cancellationToken);
 
     /// <summary>Like <see cref="StartAsync"/>, but throws instead of waiting, and retries only as other calls do.</summary>
     internal Task<Approval> StartNowAsync(Guid id, string runKey, CancellationToken cancellationToken) =>
-        StartCall.SendAsync(repeater, id, runKey, cancellationToken);
+        StartCall.SendAsync(repeater, id, runKey, reportsResult: false, cancellationToken);
+
+    private Task<Approval> WaitAndStartAsync(Guid id, string? runKey, bool reportsResult, CancellationToken cancellationToken)
+    {
+        var key = runKey ?? singleUse.Keys.Find(id) ?? StartLoop.NewRunKey();
+        return Starts.RunAsync(
+            id, () => Starts.TryStartAsync(id, key, reportsResult, cancellationToken), options.OnWait, limit: null, cancellationToken);
+    }
 
     /// <summary>
     /// Creates a request. Repeated with the same key and the same body, the call returns the approval that the first call created. When that approval has
@@ -265,6 +292,18 @@ public sealed class ApprovalsClient
     {
         ArgumentNullException.ThrowIfNull(report);
         return ChangeAsync(Call.Post(PathOf(id, "/result"), report, ClientJson.Default.ResultReport), cancellationToken);
+    }
+
+    /// <summary>For a run that holds its concurrency group. It continues through an outage until it is cancelled.</summary>
+    internal Task<Approval> ReportResultPatientlyAsync(
+        Guid id, ResultReport report, Action<string> warn, CancellationToken cancellationToken)
+    {
+        var patient = new Repeater(exchange, options with { MaxAttempts = int.MaxValue })
+        {
+            OnFirstRetry = failure => warn($"Retrying the report of the result, which other runs wait for: {failure.Message}"),
+        };
+        var call = Call.Post(PathOf(id, "/result"), report, ClientJson.Default.ResultReport);
+        return patient.SendAsync(call, ClientJson.Default.Approval, cancellationToken);
     }
 
     /// <summary>Decides without votes, for an emergency. The caller needs the role operator.</summary>

@@ -48,6 +48,12 @@ public static class ErrorCodes
     /// <summary>409, or 408 from a start: the approval is pending.</summary>
     public const string NotDecided = "not-decided";
 
+    /// <summary>408 from a start: another run holds the concurrency group; see <see cref="Contracts.Problem.Running"/>.</summary>
+    public const string InProgress = "in-progress";
+
+    /// <summary>409: a newer request in the concurrency group has started.</summary>
+    public const string Superseded = "superseded";
+
     /// <summary>409: the approval gets no receipt, because it does not agree with its journal: somebody has changed the service's database.</summary>
     public const string NotVerified = "not-verified";
 

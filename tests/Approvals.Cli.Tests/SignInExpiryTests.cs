@@ -40,10 +40,21 @@ public sealed class SignInExpiryTests
         service.Calls.Single(call => call.Line == Create).Body.ShouldNotContain("waitsForMs");
     }
 
-    private static FakeService Server(string expiry, string limited, string unlimited) => new FakeService()
+    [Fact]
+    public async Task Hotfix_during_a_long_freeze_is_created_with_a_warning()
+    {
+        var service = Server(Expiry, "rejected", "pending", hold: """{"kind":"freeze","reason":"Holidays","ready":false}""");
+
+        var run = await RunAsync(service, "request --title Hotfix --wait");
+
+        run.Error.ShouldContain("Warning: Your sign-in expires at 2027-01-01 08:00:00Z, before the freeze ends.");
+        service.Calls.Single(call => call.Line == Create).Body.ShouldNotContain("waitsForMs");
+    }
+
+    private static FakeService Server(string expiry, string limited, string unlimited, string hold = "null") => new FakeService()
         .On("GET /api/me", $$"""{"principal":"user:ann","roles":[],"groups":[],"signInExpiresAt":{{expiry}}}""")
         .On(Preview, $$"""{"status":"{{limited}}","reason":"Holidays","stages":[]}""")
-        .On(Preview, $$"""{"status":"{{unlimited}}","stages":[]}""")
+        .On(Preview, $$"""{"status":"{{unlimited}}","hold":{{hold}},"stages":[]}""")
         .On(Create, FakeService.Approval("rejected"));
 
     private static Task<Run> RunAsync(FakeService service, string line) =>

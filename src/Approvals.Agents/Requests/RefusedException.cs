@@ -20,12 +20,12 @@ public sealed class RefusedException(string code, string detail, IReadOnlyDictio
     /// <summary>Whether waiting can resolve the refusal, as for a freeze or an outage.</summary>
     public bool IsTemporary
     {
-        get => field || IsOutcomeUnknown || Code == ErrorCodes.Frozen;
+        get => field || IsOutcomeUnknown || Code is ErrorCodes.Frozen or ErrorCodes.InProgress;
         init;
     }
 
-    /// <summary>Whether the approval has expired, was revoked or was erased.</summary>
-    public bool IsLapse => Code is ErrorCodes.Expired or ErrorCodes.Revoked or ErrorCodes.Erased;
+    /// <summary>Whether the approval has expired, or was revoked, erased or superseded.</summary>
+    public bool IsLapse => Code is ErrorCodes.Expired or ErrorCodes.Revoked or ErrorCodes.Erased or ErrorCodes.Superseded;
 
     /// <summary>The request that the refusal is about, such as the one that has a reused idempotency key; null if it is unknown.</summary>
     public Approval? Approval { get; init; }
@@ -46,8 +46,9 @@ public sealed class RefusedException(string code, string detail, IReadOnlyDictio
         "forbidden" => "Tell the user. Do not proceed without approval.",
         "not-found" => "Use an id that request_approval returned.",
         "already-decided" => "Call get_approval to read the decision.",
-        "frozen" => "Do not proceed yet, and tell the user. To keep waiting, call the tool again with the same arguments.",
-        "revoked" or "erased" => "Do not proceed, and do not request approval again unless the user asks you to.",
+        "frozen" or "in-progress" =>
+            "Do not proceed yet, and tell the user. To keep waiting, call the tool again with the same arguments.",
+        "revoked" or "erased" or "superseded" => "Do not proceed, and do not request approval again unless the user asks you to.",
         "expired" => "The approval has expired. Call request_approval again.",
         "idempotency-key-reused" => "Use a different idempotencyKey for each new request.",
         "rate-limited" => "Wait until the rate limit resets, then call the tool again with the same arguments.",

@@ -18,6 +18,8 @@ internal static class ApproveConfirmation
             return true;
         if (approval.NotBefore is { } start)
             terminal.Tell($"Start time: {Format.Time(start)} ({Format.Distance(start)})");
+        if (approval.WindowEnd is { } end)
+            terminal.Tell($"Start by: {Format.Time(end)} ({Format.Distance(end)})");
         var rules = ApprovalView.UncheckedRules(approval.Unchecked);
         if (rules is not null)
             terminal.Tell(new Rows(rules));

@@ -137,6 +137,8 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
             session.Terminal.Tell(new Rows(rules));
         var awaited = pending.IsFrozen ? "the end of a freeze" : ApprovalView.WaitingOn(pending);
         session.Terminal.Tell($"Waiting for {awaited}{deadline}: {session.PageOf(pending.Id)}");
+        if (pending.WindowEnd is not null)
+            session.Terminal.Tell($"The start window ends at {Format.Time(pending.WindowEnd)}.");
         try
         {
             return await session.Terminal.WithProgressAsync("Waiting", () => client.WaitAndReportAsync(pending, Report, stop));
@@ -186,6 +188,7 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
     private static string ExplainLapse(Approval approval) => approval switch
     {
         { IsErased: true } => "The approval was erased.",
+        { IsSuperseded: true } => ApprovalCheck.DescribeSuccessor(approval),
         { EffectiveStatus: EffectiveStatus.Revoked } => "The approval was revoked.",
         { RestoredAt: not null } => "The approval has expired, and a restore may have lost its use. Check whether the action has run.",
         _ => "The approval has expired. Create a new request.",

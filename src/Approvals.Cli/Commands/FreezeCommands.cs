@@ -1,7 +1,9 @@
 using System.CommandLine;
+using System.Net;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
 using Approvals.Cli.Service;
+using Approvals.Client;
 using Approvals.Common.Text;
 using Spectre.Console;
 
@@ -117,17 +119,31 @@ internal static class FreezeCommands
     /// <summary>An exemption changes the order of deployments, and a freeze can end without anyone seeing the list of a lift.</summary>
     private static async Task WarnOfOlderAsync(Session session, ServiceApi api, Guid id, CancellationToken cancellationToken)
     {
-        var hotfix = await api.GetAsync($"api/approvals/{id:D}", AnswerJson.Default.Approval, cancellationToken);
         var freezes = await api.GetAsync(Route, AnswerJson.Default.FreezeList, cancellationToken);
         foreach (var freeze in freezes.Items.Where(freeze => freeze.Active))
         {
-            var held = await api.GetAsync($"{Route}/{freeze.Id:D}/releases", AnswerJson.Default.FreezeReleases, cancellationToken);
-            var older = held.Items.Where(item => item.CreatedAt < hotfix.CreatedAt && item.Policy?.Name == hotfix.Policy?.Name).ToList();
+            var older = await FindOlderAsync(api, $"{Route}/{freeze.Id:D}/releases", id, cancellationToken);
             if (older.Count == 0)
                 continue;
             session.Terminal.Tell("Warning: These older requests can start after this one when the freeze ends, and may undo it:");
             session.Terminal.Tell(ApprovalView.Releases(older));
             session.Terminal.Tell(HowToStop);
+        }
+    }
+
+    private static async Task<IReadOnlyList<Client.Contracts.Approval>> FindOlderAsync(
+        ServiceApi api, string releases, Guid id, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return (await api.GetAsync($"{releases}?olderThan={id:D}", AnswerJson.Default.FreezeReleases, cancellationToken)).Items;
+        }
+        catch (ApprovalsException unknown) when (unknown.Status == HttpStatusCode.BadRequest)
+        {
+            // Version 0.5.0 has no such parameter, and does not order starts.
+            var hotfix = await api.GetAsync($"api/approvals/{id:D}", AnswerJson.Default.Approval, cancellationToken);
+            var held = await api.GetAsync(releases, AnswerJson.Default.FreezeReleases, cancellationToken);
+            return [.. held.Items.Where(item => item.CreatedAt < hotfix.CreatedAt && item.Policy?.Name == hotfix.Policy?.Name)];
         }
     }
 

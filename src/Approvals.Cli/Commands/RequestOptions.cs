@@ -48,7 +48,7 @@ internal sealed class RequestOptions
 
     private readonly Option<string?> concurrency = new("--concurrency")
     {
-        Description = "A concurrency key. The new request supersedes pending requests with the same key, such as those from older builds.",
+        Description = "What is deployed where, such as shop-production. Runs with the same value start in order, and the newest wins.",
         HelpName = "TEXT",
     };
 
@@ -61,7 +61,7 @@ internal sealed class RequestOptions
 
     private readonly Option<string?> link = new("--link") { Description = "The URL of the run that needs approval.", HelpName = "URL" };
     private readonly Option<TimeSpan?> validFor =
-        Duration.Option("--valid-for", "How long the approval remains valid. Default: no expiration.");
+        Duration.Option("--valid-for", "How long the approval is valid, from --not-before if that is set. It can shorten a policy's time.");
 
     private readonly Option<DateTimeOffset?> notBefore =
         Times.ExactOption("--not-before", "The start time. Approvers can vote immediately, and the request stays pending until then.");

@@ -5,7 +5,7 @@ using Approvals.Common.Text;
 
 namespace Approvals.Cli.Login;
 
-/// <summary>Refuses to start a wait if a hold is known to outlast the personal sign-in, because the wait would fail unattended.</summary>
+/// <summary>Refuses to wait for a start time after the end of the personal sign-in, because the wait would fail unattended.</summary>
 internal static class SignInExpiry
 {
     /// <remarks>Only a preview gets the remaining time. The request itself must stay resumable after another sign-in.</remarks>
@@ -19,10 +19,20 @@ internal static class SignInExpiry
         if (caller.SignInExpiresAt - session.Time.GetUtcNow() is not { } remaining || limit < remaining)
             return;
         var limited = await PreviewAsync(request with { WaitsForMs = Math.Max(1, (long)remaining.TotalMilliseconds) });
-        if (limited.Status != ApprovalStatus.Rejected || (await PreviewAsync(request)).Status == ApprovalStatus.Rejected)
+        if (limited.Status != ApprovalStatus.Rejected)
+            return;
+        var unlimited = await PreviewAsync(request);
+        if (unlimited.Status == ApprovalStatus.Rejected)
             return;
 
         var expiry = Format.Time(caller.SignInExpiresAt);
+        // A hotfix must exist before an operator can exempt it.
+        if (unlimited.Hold?.Kind == "freeze" && !(request.NotBefore > caller.SignInExpiresAt))
+        {
+            session.Terminal.Tell($"Warning: Your sign-in expires at {expiry}, before the freeze ends. Ask an operator for an exemption.");
+            return;
+        }
+
         session.Terminal.Tell(HiddenCharacters.MarkLine($"Your sign-in expires at {expiry}. {limited.Reason}"));
         throw new InvalidOperationException(
             "No request was created. Sign in again closer to the end of the hold. "

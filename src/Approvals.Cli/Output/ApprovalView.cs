@@ -20,6 +20,7 @@ internal static class ApprovalView
         ("Status", new Text(approval.IsFrozen ? FrozenStatus : StatusOf(approval), StyleOf(approval))),
         ("Hold", Format.Text((approval.Hold ?? approval.StartHold)?.Describe())),
         ("Start time", Format.Text(Format.Time(approval.NotBefore))),
+        ("Start by", Format.Text(Format.Time(approval.WindowEnd))),
         ("Decision", Format.Text(approval.Decision is { } made ? DecisionWords.Of(made) : null)),
         ("Warnings", Lines(content?.Warnings ?? [])),
         ("Approved with", approval.Decision is { Outcome: ApprovalStatus.Approved } given ? ValuesOf(approval, given.Inputs) : null),
@@ -28,7 +29,8 @@ internal static class ApprovalView
         ("Unchecked", UncheckedRules(approval.Unchecked)),
         ("Revoked by", Format.Text(approval.Revoked is { } revoked ? $"{revoked.By}, {Format.Time(revoked.At)}{Suffix(revoked.Reason)}" : null)),
         ("Pre-approved by", approval.Decision?.Allowance is { } earlier ? new Text(new Uri(page, earlier.ToString()).ToString()) : null),
-        ("Replaced by", approval.Decision?.SupersededBy is { } newer ? new Text(new Uri(page, newer.ToString()).ToString()) : null),
+        ("Replaced by", LinkTo(approval.Decision?.SupersededBy ?? approval.SupersededBy, page)),
+        ("Run in progress", LinkTo(approval.Running, page)),
         ("Requester", Format.Text(approval.Requester)),
         ("Verified by", Format.Text(approval.Workload?.Issuer)),
         ("Verified claims", Lines(approval.Workload is { } workload ? WorkloadText.Claims(workload) : [])),
@@ -159,6 +161,8 @@ internal static class ApprovalView
             : null;
     }
 
+    private static Text? LinkTo(Guid? request, Uri page) => request is { } id ? new Text(new Uri(page, id.ToString()).ToString()) : null;
+
     /// <summary>A requester can act without collecting, so the text does not claim that the action has not started.</summary>
     private static string? StartOf(Approval approval) => approval switch
     {
@@ -184,9 +188,12 @@ internal static class ApprovalView
 
     private static Style StyleOf(ReportedResult result) => new(result.Outcome == ResultOutcome.Succeeded ? Color.Green : Color.Red);
 
-    public static string StatusOf(Approval approval) => approval is { Administration: true, CollectedAt: not null }
-        ? "applied"
-        : EffectiveStatusOf(approval).ToString().ToLowerInvariant();
+    public static string StatusOf(Approval approval) => approval switch
+    {
+        { Administration: true, CollectedAt: not null } => "applied",
+        { IsSuperseded: true } => "superseded",
+        _ => EffectiveStatusOf(approval).ToString().ToLowerInvariant(),
+    };
 
     /// <summary>A server before 0.4.0 cannot resolve a short ID.</summary>
     private static IRenderable IdOf(Approval approval) =>

@@ -39,7 +39,7 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
     /// <summary>The idempotency key that resumes the request.</summary>
     public required string Key { get; init; }
 
-    /// <summary>How long to wait for the end of a freeze or an outage; null for no limit.</summary>
+    /// <summary>How long to wait for the end of a freeze, another run or an outage; null for no limit.</summary>
     public TimeSpan? Limit { get; init; }
 
     /// <summary>Null outside CI.</summary>
@@ -74,9 +74,11 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
         {
             return Refuse(AlreadyUsed, ExitCodes.Expired);
         }
-        catch (ApprovalsException lapsed) when (lapsed.Code is ErrorCodes.Expired or ErrorCodes.Revoked or ErrorCodes.Erased)
+        catch (ApprovalsException lapsed)
+            when (lapsed.Code is ErrorCodes.Expired or ErrorCodes.Revoked or ErrorCodes.Erased or ErrorCodes.Superseded)
         {
-            return Refuse(lapsed.Message, ExitCodes.Expired);
+            var freesGroup = isStarted && approval.Concurrency is not null;
+            return freesGroup ? await AbandonAsync(lapsed.Message, ExitCodes.Expired) : Refuse(lapsed.Message, ExitCodes.Expired);
         }
         catch (ApprovalsException failure) when (isStarted)
         {
@@ -90,6 +92,11 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
         catch (OperationCanceledException) when (isStarted)
         {
             return await AbandonAsync("The run was interrupted.", ExitCodes.Interrupted);
+        }
+        catch (OperationCanceledException)
+        {
+            Refuse("Stopped waiting.", ExitCodes.Interrupted);
+            throw;
         }
         catch (Win32Exception fault)
         {
@@ -118,7 +125,7 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
             return change;
         Job?.Check();
         cancellationToken.ThrowIfCancellationRequested();
-        await client.Starts.TryStartAsync(approval.Id, runKey, cancellationToken);
+        await client.Starts.TryStartAsync(approval.Id, runKey, reportsResult: true, cancellationToken);
         isStarted = true;
         new PinRecord(session.Environment, approval.Id).Delete();
         if (Audience is null)
@@ -179,7 +186,9 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
         using var limit = new CancellationTokenSource(LongestReport, session.Time);
         try
         {
-            await client.ReportResultAsync(approval.Id, report, limit.Token).WaitAsync(limit.Token);
+            await (approval.Concurrency is null
+                ? client.ReportResultAsync(approval.Id, report, limit.Token).WaitAsync(limit.Token)
+                : ReportAsHolderAsync(report, limit));
         }
         catch (ApprovalsException older) when (older.Status == HttpStatusCode.NotFound)
         {
@@ -189,6 +198,22 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
         {
             var reason = fault is ApprovalsException refusal ? session.Explain(refusal) : "The server did not respond.";
             session.Terminal.Tell($"Warning: the result could not be reported. {reason}");
+        }
+    }
+
+    /// <summary>Other runs wait for this result, so the report outlasts an outage. A further signal shortens it.</summary>
+    private async Task ReportAsHolderAsync(ResultReport report, CancellationTokenSource limit)
+    {
+        limit.CancelAfter(StartLoop.LongestReportOfHolder);
+        try
+        {
+            if (!session.Signals.TryRedirect(_ => limit.CancelAfter(LongestReport)))
+                limit.CancelAfter(LongestReport);
+            await client.ReportResultPatientlyAsync(approval.Id, report, Tell, limit.Token).WaitAsync(limit.Token);
+        }
+        finally
+        {
+            session.Signals.TryRedirect(_ => { });
         }
     }
 }

@@ -134,7 +134,7 @@ internal static class WorkflowCommand
         if (workflow.Jobs.FirstOrDefault(job => result.Jobs[job.Id].Status == JobStatus.Failed) is not { } failed)
             return ExitCodes.Error;
         var failure = result.Jobs[failed.Id];
-        if (failure.ErrorCode is ErrorCodes.Expired or ErrorCodes.Revoked or ErrorCodes.Erased)
+        if (failure.ErrorCode is ErrorCodes.Expired or ErrorCodes.Revoked or ErrorCodes.Erased or ErrorCodes.Superseded)
             return ExitCodes.Expired;
         if (failed.Type != ApprovalType || failure.Output is null)
             return ExitCodes.Error;

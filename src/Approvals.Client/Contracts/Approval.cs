@@ -36,6 +36,18 @@ public sealed record Approval
     /// <summary>The start time that the requester chose; null if there is none.</summary>
     public DateTimeOffset? NotBefore { get; set; }
 
+    /// <summary>The end of the start window that begins at <see cref="NotBefore"/>; null if there is none.</summary>
+    public DateTimeOffset? WindowEnd { get; set; }
+
+    /// <summary>The newer request of the concurrency group that has started, so that this one cannot; null if there is none.</summary>
+    public Guid? SupersededBy { get; set; }
+
+    /// <summary>The request whose run holds the concurrency group, so that a start waits; null if there is none.</summary>
+    public Guid? Running { get; set; }
+
+    /// <summary>Whether the approval stopped being valid because a newer request has started. The server then calls it revoked.</summary>
+    internal bool IsSuperseded => Status == ApprovalStatus.Approved && Revoked is null && SupersededBy is not null;
+
     /// <summary>Whether the request was approved before a freeze that keeps its action from starting.</summary>
     internal bool IsFrozen => Status == ApprovalStatus.Approved && (IsWaiting || StartHold is not null);
 
@@ -106,7 +118,7 @@ public sealed record Approval
     /// <summary>The named policy whose rules apply; null when the requester chose the rules.</summary>
     public PolicyReference? Policy { get; set; }
 
-    /// <summary>A newer request with this text replaces a pending one; null: none does.</summary>
+    /// <summary>The concurrency group, in which a newer request replaces an older one; null if there is none.</summary>
     public string? Concurrency { get; set; }
 
     /// <summary>What people see first; empty when neither the requester nor the policy says it.</summary>

@@ -22,6 +22,8 @@ namespace Approvals.Client.Contracts;
 [JsonSerializable(typeof(OverrideBody))]
 [JsonSerializable(typeof(CommentBody))]
 [JsonSerializable(typeof(RedeemBody))]
+[JsonSerializable(typeof(StartBody))]
+[JsonSerializable(typeof(ReleaseBody))]
 [JsonSerializable(typeof(ResultReport))]
 [JsonSerializable(typeof(ApprovalToken))]
 [JsonSerializable(typeof(BatchBody))]

@@ -23,4 +23,7 @@ public sealed record Problem(
 {
     /// <summary>With <c>approval-required</c>: true if the server applies the change as soon as it is approved.</summary>
     public bool? AppliesItself { get; set; }
+
+    /// <summary>With <c>in-progress</c>: the request whose run holds the concurrency group.</summary>
+    public Guid? Running { get; set; }
 }

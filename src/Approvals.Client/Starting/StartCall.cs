@@ -10,10 +10,14 @@ internal static class StartCall
     private const string StatusHeader = "Approval-Status";
 
     /// <param name="runKey">Identifies the run. A call with the same key is checked again, and any other call is refused.</param>
+    /// <param name="reportsResult">True if the run holds its concurrency group until it reports a result.</param>
     /// <exception cref="ApprovalsException">The action must not start now. See <see cref="StartLoop.IsTemporary"/>.</exception>
-    public static async Task<Approval> SendAsync(Repeater repeater, Guid id, string runKey, CancellationToken cancellationToken)
+    public static async Task<Approval> SendAsync(
+        Repeater repeater, Guid id, string runKey, bool reportsResult, CancellationToken cancellationToken)
     {
-        var call = Call.Post($"api/approvals/{id:D}/start", runKey) with { Verify = RequireApprovedStatus };
+        var path = $"api/approvals/{id:D}/start";
+        var call = reportsResult ? Call.Post(path, new StartBody(true), ClientJson.Default.StartBody, runKey) : Call.Post(path, runKey);
+        call = call with { Verify = RequireApprovedStatus };
         try
         {
             return await repeater.SendAsync(call, ClientJson.Default.Approval, cancellationToken).ConfigureAwait(false);

@@ -9,6 +9,9 @@ namespace Approvals.Client.Starting;
 /// <remarks>An attempt has no transport retries, so that a caller can check its files again after every wait.</remarks>
 internal sealed class StartLoop(Exchange exchange, DecisionWaits waits, ApprovalsClientOptions options)
 {
+    /// <summary>How long a run that holds its concurrency group tries to report its result.</summary>
+    public static readonly TimeSpan LongestReportOfHolder = TimeSpan.FromMinutes(5);
+
     private readonly Repeater once = new(exchange, options with { MaxAttempts = 1 });
 
     public static string NewRunKey() => Guid.NewGuid().ToString("N");
@@ -20,8 +23,8 @@ internal sealed class StartLoop(Exchange exchange, DecisionWaits waits, Approval
         || Exchange.CanRetry(failure);
 
     /// <inheritdoc cref="StartCall.SendAsync"/>
-    public Task<Approval> TryStartAsync(Guid id, string runKey, CancellationToken cancellationToken) =>
-        StartCall.SendAsync(once, id, runKey, cancellationToken);
+    public Task<Approval> TryStartAsync(Guid id, string runKey, bool reportsResult, CancellationToken cancellationToken) =>
+        StartCall.SendAsync(once, id, runKey, reportsResult, cancellationToken);
 
     /// <summary>The attempt of a caller that does not use up the approval.</summary>
     public Task<Approval> TryCheckAsync(Guid id, CancellationToken cancellationToken) =>
@@ -31,7 +34,7 @@ internal sealed class StartLoop(Exchange exchange, DecisionWaits waits, Approval
     public Task<T> TrySendAsync<T>(Call call, JsonTypeInfo<T> json, CancellationToken cancellationToken) =>
         once.SendAsync(call, json, cancellationToken);
 
-    public StartWait CreateWait(Guid id, Action<string>? report) => new(id, waits, options, report);
+    public StartWait CreateWait(Guid id, Action<string>? report) => new(id, waits, once, options, report);
 
     /// <param name="attempt">Runs at least once, and the limit never interrupts it.</param>
     /// <param name="report">Receives a line that says what the loop waits for.</param>

@@ -4,8 +4,10 @@ using Approvals.Client.Transport;
 namespace Approvals.Client.Starting;
 
 /// <summary>The waits between the attempts to start one action. They use the client's shared wait, and report each cause once.</summary>
-internal sealed class StartWait(Guid id, DecisionWaits waits, ApprovalsClientOptions options, Action<string>? report)
+internal sealed class StartWait(Guid id, DecisionWaits waits, Repeater once, ApprovalsClientOptions options, Action<string>? report)
 {
+    private static readonly TimeSpan RunCheckInterval = TimeSpan.FromSeconds(1);
+
     private readonly Backoff backoff = new(options);
     private string? lastCode;
     private string? lastLine;
@@ -17,6 +19,12 @@ internal sealed class StartWait(Guid id, DecisionWaits waits, ApprovalsClientOpt
         var isOutage = Exchange.CanRetry(obstacle);
         Report(isOutage ? OutageLine(obstacle) : obstacle.Message);
         cancellationToken.ThrowIfCancellationRequested();
+        if (obstacle.Problem?.Running is { } running)
+        {
+            await WaitForRunAsync(running, cancellationToken).ConfigureAwait(false);
+            return;
+        }
+
         // The shared wait returns immediately for a cause that only the start knows.
         if (isOutage || obstacle.Code == lastCode)
             await Task.Delay(backoff.Next(obstacle.RetryAfter), options.Time, cancellationToken).ConfigureAwait(false);
@@ -32,6 +40,23 @@ internal sealed class StartWait(Guid id, DecisionWaits waits, ApprovalsClientOpt
     }
 
     public static string OutageLine(ApprovalsException failure) => $"Waiting for the server: {failure.Message}";
+
+    /// <summary>Reads instead of repeating the attempt, because an attempt may check many files.</summary>
+    private async Task WaitForRunAsync(Guid running, CancellationToken cancellationToken)
+    {
+        try
+        {
+            do
+            {
+                await Task.Delay(RunCheckInterval, options.Time, cancellationToken).ConfigureAwait(false);
+            }
+            while ((await ApprovalCheck.ReadAsync(once, id, cancellationToken).ConfigureAwait(false)).Running == running);
+        }
+        catch (ApprovalsException failure) when (Exchange.CanRetry(failure))
+        {
+            // The next attempt reports the outage.
+        }
+    }
 
     private void ReportHold(Hold? hold)
     {

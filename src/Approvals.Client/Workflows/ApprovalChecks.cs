@@ -5,7 +5,8 @@ namespace Approvals.Client.Workflows;
 
 /// <summary>Asks the handlers whether granted approvals are still valid, and starts jobs under them.</summary>
 internal sealed class ApprovalChecks(
-    IReadOnlyDictionary<string, IJobHandler> handlers, RunJournal journal, Action<Job, string> report, CancellationToken stop)
+    IReadOnlyDictionary<string, IJobHandler> handlers, RunJournal journal, ResultReporter reporter, Action<Job, string> report,
+    CancellationToken stop)
 {
     private const int MaxCheckPasses = 3;
 
@@ -21,7 +22,7 @@ internal sealed class ApprovalChecks(
 
     /// <summary>Repeats the start of every approval with the run's key.</summary>
     /// <returns>An empty list if the job may start now.</returns>
-    public async Task<List<ApprovalLapse>> StartAsync(List<GrantedApproval> approvals)
+    public async Task<List<ApprovalLapse>> StartAsync(List<GrantedApproval> approvals, JobUses uses)
     {
         var unused = approvals.FindAll(IsUnused);
         // No approval is used up for a job that has changed, or that another approval stops.
@@ -34,9 +35,9 @@ internal sealed class ApprovalChecks(
         }
 
         // Of two runs that share their approvals, the run that takes the first takes them all.
-        if (unused.Count > 1 && await TryStartAsync(unused[0]).ConfigureAwait(false) is { } lapse)
+        if (unused.Count > 1 && await TryStartAsync(unused[0], uses).ConfigureAwait(false) is { } lapse)
             return [lapse];
-        var invalid = await FindLapsesAsync(approvals, TryStartAsync).ConfigureAwait(false);
+        var invalid = await FindLapsesAsync(approvals, approval => TryStartAsync(approval, uses)).ConfigureAwait(false);
         if (invalid.Count > 0)
             return invalid;
         foreach (var approval in unused)
@@ -73,16 +74,24 @@ internal sealed class ApprovalChecks(
     private async Task<ApprovalLapse?> TryCheckAsync(GrantedApproval approval)
     {
         var failure = await HandlerOf(approval).CheckAsync(approval.Result, stop).ConfigureAwait(false);
+        // A check cannot know that the newer request belongs to the same run. The start does.
+        if (failure?.SupersededBy is { } newer && reporter.IsOwn(newer))
+            failure = null;
         // An approval of other values is requested again like an expired one. A revocation still stops the job.
         if (failure is null or { ErrorCode: ErrorCodes.Frozen } && approval.Change is not null)
             failure = JobResult.Failure("An approved output or command has changed.") with { ErrorCode = ErrorCodes.Expired };
         return failure is null ? null : new ApprovalLapse(approval, failure, approval.Change ?? ApprovalLapse.Expiration);
     }
 
-    private async Task<ApprovalLapse?> TryStartAsync(GrantedApproval approval)
+    private async Task<ApprovalLapse?> TryStartAsync(GrantedApproval approval, JobUses uses)
     {
+        var request = await uses.AddAsync(approval).ConfigureAwait(false);
         if (await HandlerOf(approval).StartAsync(approval.Result, journal.Collector, stop).ConfigureAwait(false) is not { } failure)
+        {
+            request.MarkStarted();
             return null;
+        }
+
         var cause = failure.ErrorCode == ErrorCodes.AlreadyCollected ? "another run has used the approval" : ApprovalLapse.Expiration;
         return new ApprovalLapse(approval, failure, cause);
     }

@@ -49,6 +49,7 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
     {
         var config = run.Job.Config.Deserialize(ClientJson.Default.CreateApproval) ?? throw new JsonException("An approval job requires 'config'.");
         var request = config with { WorkflowId = config.WorkflowId ?? run.WorkflowId, JobId = config.JobId ?? run.Job.Id };
+        request.Concurrency = GateOrder.ConcurrencyOf(request, run);
         if (ContextReferences.FindMissing(run.Job, run.Dependencies) is { } missing)
             return JobResult.Failure(missing);
         var key = run.IdempotencyKey;
@@ -58,6 +59,7 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
             // Other values get another key, and so another request. That request supersedes a pending one for the earlier values.
             key += $"-{CanonicalJson.Hash(referenced)}";
             request.Context = ContextReferences.Merge(request.Context, referenced);
+            // The server recognizes a job key, and does not order the runs that share it.
             request.Concurrency ??= run.IdempotencyKey;
         }
 
@@ -68,12 +70,16 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
     }
 
     /// <summary>Reports a result. A server older than 0.3.0 cannot store it, which is not an error.</summary>
+    /// <param name="onRetry">If set, the report continues through an outage, and this receives a line about that.</param>
     /// <exception cref="ApprovalsException">The result could not be reported.</exception>
-    internal async Task ReportAsync(Guid id, ResultReport report, CancellationToken cancellationToken)
+    internal async Task ReportAsync(Guid id, ResultReport report, Action<string>? onRetry, CancellationToken cancellationToken)
     {
         try
         {
-            await client.ReportResultAsync(id, report, cancellationToken).ConfigureAwait(false);
+            var reporting = onRetry is null
+                ? client.ReportResultAsync(id, report, cancellationToken)
+                : client.ReportResultPatientlyAsync(id, report, onRetry, cancellationToken);
+            await reporting.ConfigureAwait(false);
         }
         catch (ApprovalsException unknown) when (unknown.Status == HttpStatusCode.NotFound)
         {
@@ -118,7 +124,7 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
         FindFailureAsync(client.Starts.TryCheckAsync(ApprovalOutput.Of(result).ApprovalId, cancellationToken));
 
     Task<JobResult?> IExpiringJobHandler.StartAsync(JobResult result, string runKey, CancellationToken cancellationToken) =>
-        FindFailureAsync(client.Starts.TryStartAsync(ApprovalOutput.Of(result).ApprovalId, runKey, cancellationToken));
+        FindFailureAsync(client.Starts.TryStartAsync(ApprovalOutput.Of(result).ApprovalId, runKey, reportsResult: true, cancellationToken));
 
     StartWait IExpiringJobHandler.CreateWait(JobResult result, Action<string> report) =>
         client.Starts.CreateWait(ApprovalOutput.Of(result).ApprovalId, report);
@@ -201,6 +207,10 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
             var confirmed = await client.Starts.RunAsync(id, AttemptAsync, run.Report, limit: null, needed).ConfigureAwait(false);
             return JobResult.Success(OutputOf(confirmed));
         }
+        catch (ApprovalsException refusal) when (refusal.Problem?.Approval is { } read && IsSupersededByOwnRun(read, run))
+        {
+            return JobResult.Success(OutputOf(read));
+        }
         catch (ApprovalsException refusal)
         {
             return FailureOf(refusal);
@@ -211,10 +221,14 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
             CiJob?.Check();
             CiJob?.Cancelled.ThrowIfCancellationRequested();
             return run.Scope is { IsCollectedLater: false } scope
-                ? client.Starts.TryStartAsync(id, scope.Collector, cancellationToken)
+                ? client.Starts.TryStartAsync(id, scope.Collector, reportsResult: false, cancellationToken)
                 : client.Starts.TryCheckAsync(id, cancellationToken);
         }
     }
+
+    /// <summary>A check cannot know that the newer request belongs to the same run. The start before each job does.</summary>
+    private static bool IsSupersededByOwnRun(Approval approval, JobRun run) =>
+        approval.IsSuperseded && run.Scope is { IsCollectedLater: true, IsOwn: { } isOwn } && isOwn(approval.SupersededBy!.Value);
 
     /// <summary>In CI, a create call outlasts the cancellation briefly, because its response identifies the request to cancel.</summary>
     private async Task<Approval> CreateAsync(JobRequests requests, CancellationToken stop)
@@ -245,7 +259,7 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
         var failure = JobResult.Of(refusal);
         if (refusal.Problem?.Approval is { Decision: not null } decided)
             return failure with { Output = OutputOf(decided) };
-        if (refusal.Code == ErrorCodes.Erased)
+        if (refusal.Code is ErrorCodes.Erased or ErrorCodes.Superseded)
             return failure;
         return failure with { Reason = $"The approval could not be checked: {failure.Reason}" };
     }

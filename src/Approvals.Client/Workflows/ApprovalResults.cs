@@ -49,6 +49,12 @@ internal sealed class ApprovalResults
             used[job] = requests;
     }
 
+    public bool HasUsed(Guid request)
+    {
+        lock (gate)
+            return used.Values.Any(requests => requests.Values.Contains(request));
+    }
+
     public bool HasStarted(string job)
     {
         lock (gate)
@@ -75,8 +81,10 @@ internal sealed class ApprovalResults
     }
 
     /// <summary>Names only the jobs. Their reasons and outputs can contain secrets.</summary>
-    private static ResultReport ReportOf(List<string> jobs, IReadOnlyDictionary<string, JobStatus> statuses)
+    public static ResultReport ReportOf(List<string> jobs, IReadOnlyDictionary<string, JobStatus> statuses)
     {
+        if (jobs.Count == 0)
+            return new ResultReport(ResultOutcome.Failed, Message: "No job ran under this approval.");
         var byStatus = jobs.Order(StringComparer.Ordinal).ToLookup(job => statuses[job]);
         var sentences = new[] { JobStatus.Failed, JobStatus.Skipped, JobStatus.Succeeded }
             .Where(byStatus.Contains)

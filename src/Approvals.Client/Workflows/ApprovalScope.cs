@@ -8,6 +8,12 @@ internal sealed record ApprovalScope(string Collector, CoveredCommands Commands)
     /// <summary>True if the orchestrator collects the approval before a job. Otherwise the handler collects it immediately.</summary>
     public bool IsCollectedLater { get; init; }
 
+    /// <summary>The approval jobs that this job depends on, directly or indirectly.</summary>
+    public IEnumerable<Job> EarlierGates { get; init; } = [];
+
+    /// <summary>Says whether the run has started a request.</summary>
+    public Func<Guid, bool>? IsOwn { get; init; }
+
     /// <summary>True if a version before 0.4.0 may have created the request, with another kind of key and without the commands.</summary>
     public bool MayHaveEarlierRequest { get; init; }
 }

@@ -20,6 +20,9 @@ public sealed partial record JobResult(JobStatus Status, string? Reason = null, 
     /// <summary>The cause of a failure that waiting can resolve, such as a freeze or an outage; otherwise null.</summary>
     internal ApprovalsException? Obstacle { get; init; }
 
+    /// <summary>The newer request that has started, if that is why an approval did not pass its check.</summary>
+    internal Guid? SupersededBy { get; init; }
+
     /// <summary>The result of a job that succeeded.</summary>
     /// <param name="output">As <see cref="Output"/>.</param>
     public static JobResult Success(JsonElement? output = null) => new(JobStatus.Succeeded, null, output);
@@ -41,6 +44,11 @@ public sealed partial record JobResult(JobStatus Status, string? Reason = null, 
 
         if (failure is not ApprovalsException refusal)
             return Failure(reason);
-        return Failure(reason) with { ErrorCode = refusal.Code, Obstacle = StartLoop.IsTemporary(refusal) ? refusal : null };
+        return Failure(reason) with
+        {
+            ErrorCode = refusal.Code,
+            Obstacle = StartLoop.IsTemporary(refusal) ? refusal : null,
+            SupersededBy = refusal.Code == ErrorCodes.Superseded ? refusal.Problem?.Approval?.SupersededBy : null,
+        };
     }
 }

@@ -16,8 +16,7 @@ public sealed partial record JobRun(string WorkflowId, string RunId, Job Job, IR
     /// The same for every attempt of this job in this run, and different for all others: <c>job-</c> and the lower-case hex SHA-256 of workflow, run and
     /// job as a JSON array. Joining the three texts with a separator could give two jobs the same key.
     /// </summary>
-    public string IdempotencyKey =>
-        "job-" + Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes([WorkflowId, RunId, Job.Id], WorkflowJson.Default.StringArray)));
+    public string IdempotencyKey => KeyOf(WorkflowId, RunId, Job.Id);
 
     internal Action<string>? Reporter { get; init; }
 
@@ -30,4 +29,7 @@ public sealed partial record JobRun(string WorkflowId, string RunId, Job Job, IR
     /// <summary>Tells people what the job does or waits for. The text appears with the other progress of the workflow.</summary>
     /// <param name="message">One line.</param>
     public void Report(string message) => Reporter?.Invoke(message);
+
+    internal static string KeyOf(params string[] parts) =>
+        "job-" + Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(parts, WorkflowJson.Default.StringArray)));
 }

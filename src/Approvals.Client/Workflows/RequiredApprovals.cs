@@ -21,13 +21,14 @@ internal sealed class RequiredApprovals(
     /// Starts a job under all approvals that it depends on, and asks again for those that are expired, outdated or used. An approval
     /// can expire while another is requested again, so every renewal is followed by a check of all of them.
     /// </summary>
-    /// <param name="usesApprovals">False for an approval job, which only checks the approvals before it.</param>
+    /// <param name="uses">Null for an approval job, which only checks the approvals before it.</param>
     /// <param name="dependencies">The results of the job's direct dependencies. Renewed approvals are replaced.</param>
     /// <param name="requests">Receives the ID of the request of each approval job.</param>
     /// <returns>The ID of a job that prevents the job from starting; null if all approvals were valid in one check.</returns>
     public async Task<string?> FindInvalidAsync(
-        Job job, bool usesApprovals, Dictionary<string, JobResult> dependencies, Dictionary<string, Guid> requests)
+        Job job, JobUses? uses, Dictionary<string, JobResult> dependencies, Dictionary<string, Guid> requests)
     {
+        var usesApprovals = uses is not null;
         var renewals = 0;
         var waits = new Dictionary<Guid, StartWait>();
         while (true)
@@ -51,7 +52,7 @@ internal sealed class RequiredApprovals(
                     dependencies[source.Key] = source.Value;
             }
 
-            var invalid = await (usesApprovals ? checks.StartAsync(approvals) : checks.CheckAsync(approvals)).ConfigureAwait(false);
+            var invalid = await (uses is null ? checks.CheckAsync(approvals) : checks.StartAsync(approvals, uses)).ConfigureAwait(false);
             // Asking for the next approval starts nothing.
             invalid.RemoveAll(lapse => lapse.IsFrozen && !usesApprovals);
             if (invalid.Count == 0)

@@ -1,24 +1,35 @@
+using System.Collections.Concurrent;
+using System.Text.Json;
 using Approvals.Client.Contracts;
+using Approvals.Client.Starting;
 
 namespace Approvals.Client.Workflows;
 
 /// <summary>Reports to the server how the jobs that an approval covers have ended.</summary>
+/// <param name="warn">Receives a message if a result could not be reported.</param>
 /// <param name="stop">Cancelled when the run is interrupted.</param>
-internal sealed class ResultReporter(ApprovalResults results, CancellationToken stop)
+internal sealed class ResultReporter(
+    ApprovalResults results, IReadOnlyDictionary<string, IJobHandler> handlers, Action<Job, string> warn, CancellationToken stop)
 {
-    /// <summary>A result is not worth holding up a finished run for longer.</summary>
+    /// <summary>Unless other runs wait for it, a result is not worth holding up a finished run for longer.</summary>
     private static readonly TimeSpan LongestReport = TimeSpan.FromSeconds(30);
 
     private static readonly TimeSpan LongestReportAfterStop = TimeSpan.FromSeconds(5);
 
+    private readonly ConcurrentDictionary<Guid, StartedRequest> requests = new();
+
+    public StartedRequest RequestOf(Job approvalJob, Guid id) => requests.GetOrAdd(id, _ => Track(approvalJob, id));
+
+    /// <summary>True if this run, or an earlier process of it, may have started the request.</summary>
+    public bool IsOwn(Guid id) => requests.ContainsKey(id) || results.HasUsed(id);
+
     /// <summary>Waits for the jobs. An interrupted run reports only if a job failed or was stopped, because it can be resumed.</summary>
     /// <param name="runOf">Returns the newest run of a job.</param>
-    /// <param name="warn">Receives a message if a result could not be reported.</param>
-    public async Task ReportAsync(string approvalJob, ApprovalJobHandler handler, Func<string, Task<JobResult>> runOf, Action<string> warn)
+    public async Task ReportAsync(Job approvalJob, Func<string, Task<JobResult>> runOf)
     {
         var statuses = new Dictionary<string, JobStatus>(StringComparer.Ordinal);
         var isInterrupted = false;
-        foreach (var id in results.CoveredBy(approvalJob))
+        foreach (var id in results.CoveredBy(approvalJob.Id))
         {
             try
             {
@@ -33,22 +44,33 @@ internal sealed class ResultReporter(ApprovalResults results, CancellationToken 
 
         if (isInterrupted && !statuses.ContainsValue(JobStatus.Failed))
             return;
-        foreach (var (request, report) in results.ReportsOf(approvalJob, statuses))
-            await SendAsync(handler, request, report, warn).ConfigureAwait(false);
+        foreach (var (id, report) in results.ReportsOf(approvalJob.Id, statuses))
+            RequestOf(approvalJob, id).Report(report);
     }
 
-    private async Task SendAsync(ApprovalJobHandler handler, Guid request, ResultReport report, Action<string> warn)
+    /// <summary>Call this after all jobs. It completes when every result has been sent.</summary>
+    public Task FinishAsync() => Task.WhenAll(requests.Values.Select(request => request.FinishAsync(stop.IsCancellationRequested)));
+
+    private StartedRequest Track(Job approvalJob, Guid id)
     {
-        using var timeout = new CancellationTokenSource(LongestReport);
+        var holdsGroup = approvalJob.Config.Deserialize(ClientJson.Default.CreateApproval)?.Concurrency is not null;
+        return new StartedRequest(holdsGroup, report => SendAsync(approvalJob, id, report, holdsGroup));
+    }
+
+    private async Task SendAsync(Job approvalJob, Guid id, ResultReport report, bool holdsGroup)
+    {
+        using var timeout = new CancellationTokenSource(holdsGroup ? StartLoop.LongestReportOfHolder : LongestReport);
         using var hurry = stop.Register(() => timeout.CancelAfter(LongestReportAfterStop));
         try
         {
-            await handler.ReportAsync(request, report, timeout.Token).ConfigureAwait(false);
+            var handler = (ApprovalJobHandler)handlers[approvalJob.Type];
+            Action<string>? onRetry = holdsGroup ? line => warn(approvalJob, line) : null;
+            await handler.ReportAsync(id, report, onRetry, timeout.Token).ConfigureAwait(false);
         }
         catch (Exception failure)
         {
             // The jobs have run, so nothing that happens here may change the result of the workflow.
-            warn($"the result for approval {request} could not be reported: {failure.Message}");
+            warn(approvalJob, $"the result for approval {id} could not be reported: {failure.Message}");
         }
     }
 }

@@ -12,6 +12,7 @@ internal sealed class WorkflowRun : IDisposable
     private readonly Dictionary<string, Job> jobs;
     private readonly ApprovalDemand demand;
     private readonly ApprovalResults approvalResults;
+    private readonly ResultReporter reporter;
     private readonly JobRuns runs;
     private readonly ApprovalSubjects subjects;
     private readonly RequiredApprovals approvals;
@@ -36,7 +37,8 @@ internal sealed class WorkflowRun : IDisposable
         stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         runs = new JobRuns(stop.Token);
         subjects = new ApprovalSubjects(jobs, handlers, approvalResults, journal, stop.Token);
-        var checks = new ApprovalChecks(handlers, journal, (job, message) => Report(job, JobStage.Running, message), stop.Token);
+        reporter = new ResultReporter(approvalResults, handlers, ReportRunning, stop.Token);
+        var checks = new ApprovalChecks(handlers, journal, reporter, ReportRunning, stop.Token);
         approvals = new RequiredApprovals(jobs, demand, runs, subjects, checks, AskAgainAsync, EndAsync);
     }
 
@@ -50,8 +52,17 @@ internal sealed class WorkflowRun : IDisposable
             Report(jobs[id], JobStage.Running, "warning: this approval gates no job. Add it to the 'dependencies' of the jobs it is for.");
         var first = workflow.InOrder().Select(job => runs.Start(job.Id, () => RunAsync(job))).ToList();
 
-        // A job that runs again does so for one of these, which waits for it.
-        await Task.WhenAll([.. first, .. approvalResults.ApprovalJobs.Select(ReportResultsAsync)]).ConfigureAwait(false);
+        var reports = approvalResults.ApprovalJobs.Select(id => reporter.ReportAsync(jobs[id], runs.Of));
+        try
+        {
+            // A job that runs again does so for one of these, which waits for it.
+            await Task.WhenAll([.. first, .. reports]).ConfigureAwait(false);
+        }
+        finally
+        {
+            await reporter.FinishAsync().ConfigureAwait(false);
+        }
+
         return await runs.ResultsOfAsync(workflow.Jobs.Select(job => job.Id)).ConfigureAwait(false);
     }
 
@@ -75,6 +86,24 @@ internal sealed class WorkflowRun : IDisposable
 
     private async Task<JobResult> StartAsync(Job job)
     {
+        var uses = IsApproval(job) ? null : new JobUses(job.Id, reporter);
+        var requests = new Dictionary<string, Guid>(StringComparer.Ordinal);
+        JobStatus? status = null;
+        try
+        {
+            var result = await StartAsync(job, uses, requests).ConfigureAwait(false);
+            status = result.Status;
+            return result;
+        }
+        finally
+        {
+            uses?.End(requests.Values, status);
+        }
+    }
+
+    /// <param name="requests">Receives the request of each approval job that the job depends on.</param>
+    private async Task<JobResult> StartAsync(Job job, JobUses? uses, Dictionary<string, Guid> requests)
+    {
         var results = await runs.ResultsOfAsync(job.Dependencies).ConfigureAwait(false);
         // Nobody is asked again for a job that cannot start anyway.
         if (JobRuns.FirstUnsuccessful(results) is null)
@@ -83,9 +112,8 @@ internal sealed class WorkflowRun : IDisposable
                 results[id] = await CurrentAsync(id).ConfigureAwait(false);
         }
 
-        var requests = new Dictionary<string, Guid>(StringComparer.Ordinal);
         var missing = JobRuns.FirstUnsuccessful(results);
-        missing ??= await approvals.FindInvalidAsync(job, usesApprovals: !IsApproval(job), results, requests).ConfigureAwait(false);
+        missing ??= await approvals.FindInvalidAsync(job, uses, results, requests).ConfigureAwait(false);
         if (missing is not null)
             return await EndAsync(job, new JobResult(JobStatus.Skipped, $"'{missing}' did not succeed.")).ConfigureAwait(false);
 
@@ -111,6 +139,8 @@ internal sealed class WorkflowRun : IDisposable
     private ApprovalScope ScopeOf(Job job) => new(journal.Collector, subjects.CommandsOf(job))
     {
         IsCollectedLater = IsApproval(job) && GatesJobs(job.Id),
+        EarlierGates = workflow.Jobs.IntersectBy(demand.RequiredBy(job.Id), gate => gate.Id, StringComparer.Ordinal),
+        IsOwn = reporter.IsOwn,
         MayHaveEarlierRequest = journal.IsOfEarlierVersion && journal.Find(job.Id) is null,
     };
 
@@ -155,9 +185,6 @@ internal sealed class WorkflowRun : IDisposable
         return result;
     }
 
-    private Task ReportResultsAsync(string id) => new ResultReporter(approvalResults, stop.Token).ReportAsync(
-        id, (ApprovalJobHandler)handlers[jobs[id].Type], runs.Of, warning => Report(jobs[id], JobStage.Running, warning));
-
     private void Record(Job job, JobResult result, Dictionary<string, Guid> requests)
     {
         try
@@ -184,6 +211,8 @@ internal sealed class WorkflowRun : IDisposable
             await demand.BlockAsync(job.Id).ConfigureAwait(false);
         return result;
     }
+
+    private void ReportRunning(Job job, string message) => Report(job, JobStage.Running, message);
 
     private void Report(Job job, JobStage stage, string? message) =>
         progress?.Report(new JobProgress(workflow.Id, journal.RunId, job.Id, stage, message));

@@ -1,0 +1,3 @@
+namespace Approvals.Client.Contracts;
+
+internal sealed record StartBody(bool ReportsResult);

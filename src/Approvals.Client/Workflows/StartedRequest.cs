@@ -1,0 +1,86 @@
+using Approvals.Client.Contracts;
+
+namespace Approvals.Client.Workflows;
+
+/// <summary>
+/// Decides when the result of one request is sent. Each start of a request with a concurrency group holds that group, and each result frees
+/// it. So the result of such a request is sent only while no job uses it, and is sent again after a later job.
+/// </summary>
+/// <param name="send">Never throws.</param>
+internal sealed class StartedRequest(bool holdsGroup, Func<ResultReport, Task> send)
+{
+    private readonly Lock gate = new();
+    private readonly Dictionary<string, JobStatus> jobs = new(StringComparer.Ordinal);
+    private Task sending = Task.CompletedTask;
+    private ResultReport? report;
+    private bool isResultDue;
+    private int users;
+
+    /// <summary>Call this before a job's first start, and <see cref="EndUse"/> after the job.</summary>
+    /// <returns>Completes when no earlier result can overtake the start.</returns>
+    public Task BeginUseAsync()
+    {
+        lock (gate)
+        {
+            users++;
+            return holdsGroup ? sending : Task.CompletedTask;
+        }
+    }
+
+    public void MarkStarted()
+    {
+        lock (gate)
+            isResultDue |= holdsGroup || report is null;
+    }
+
+    /// <param name="status">Null if the job did not run under this request.</param>
+    public void EndUse(string job, JobStatus? status)
+    {
+        lock (gate)
+        {
+            users--;
+            if (status is { } ended)
+                jobs[job] = ended;
+            SendIfDue();
+        }
+    }
+
+    /// <summary>Sets the result of the jobs that the request covers.</summary>
+    public void Report(ResultReport covered)
+    {
+        lock (gate)
+        {
+            (report, isResultDue) = (covered, true);
+            SendIfDue();
+        }
+    }
+
+    /// <summary>Gives a started request a result, even if none of its covered jobs ran. Completes when everything has been sent.</summary>
+    /// <param name="isInterrupted">Such a run can be resumed, so it adds a result only to free a group.</param>
+    public Task FinishAsync(bool isInterrupted)
+    {
+        lock (gate)
+        {
+            if (isInterrupted && holdsGroup)
+                report ??= new ResultReport(ResultOutcome.Failed, Message: "The run was interrupted.");
+            if (!isInterrupted)
+                report ??= ApprovalResults.ReportOf([.. jobs.Keys], jobs);
+            SendIfDue();
+            return sending;
+        }
+    }
+
+    private void SendIfDue()
+    {
+        if (report is null || !isResultDue || (holdsGroup && users > 0))
+            return;
+        isResultDue = false;
+        sending = SendAfterAsync(sending, report);
+    }
+
+    private async Task SendAfterAsync(Task earlier, ResultReport next)
+    {
+        await earlier.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        await send(next).ConfigureAwait(false);
+    }
+}
