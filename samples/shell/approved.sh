@@ -510,6 +510,7 @@ judge() {
     200:cancelled:*) say "Cancelled: $title: $(reason)" >&2; exit 12 ;;
     # The gate also reports a revocation as "expired". Asking again with the same key tells them apart.
     ???:expired:* | 410:*:expired: | 410:*:revoked: | 410:*:erased:) code=$ask_again; [ -z "$was_approved" ] || lapsed "$(detail)" ;;
+    409:*:superseded:) lapsed "$(detail)" ;;
     409:*:already-collected:) code=$ask_again; [ -n "$until_collected" ] || lapsed 'Another run has used this approval.' ;;
     30?:::"$https"/*) fail "The server redirected to ${https%/api/approvals}. Set APPROVALS_URL to that URL." ;;
     000:* | 30[237]:* | 408:* | 429:* | 5*) sleep 1 ;;

@@ -23,6 +23,8 @@ export const withdraw = Symbol("withdraw");
 export interface StartOptions {
   /** Identifies the run, so that it can repeat the call. Absent: a random key. Never pass the key of `create` or a job ID. */
   idempotencyKey?: string | undefined;
+  /** If true, newer runs of the request's concurrency group wait until you call `reportResult`. Report even if the action fails. */
+  reportsResult?: boolean | undefined;
   /** Ends the wait. The request stays open. */
   signal?: AbortSignal | undefined;
 }
@@ -66,15 +68,15 @@ export class ApprovalsClient {
 
   /**
    * Waits until the action may start, records the start, and returns the approval. Call this immediately before the action.
-   * The wait continues during freezes and outages, and its reason is printed to standard error.
+   * The wait continues during freezes, other runs and outages, and its reason is printed to standard error.
    *
    * A second start fails with the code `already-collected`, unless both have the same key. A start by this process's gate and the first
    * `start` or `collect` after it count as one.
    *
    * @throws NotApproved for every reason not to proceed. Its subclass `Rejected` covers a rejection, cancellation or timeout.
    */
-  async start(id: string, { idempotencyKey = newKey(), signal }: StartOptions = {}): Promise<Approval> {
-    return this[startLoop].run(id, keyFor(id, checked(idempotencyKey)), signal);
+  async start(id: string, { idempotencyKey = newKey(), reportsResult, signal }: StartOptions = {}): Promise<Approval> {
+    return this[startLoop].run(id, keyFor(id, checked(idempotencyKey)), signal, reportsResult);
   }
 
   /**

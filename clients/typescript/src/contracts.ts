@@ -248,6 +248,12 @@ export interface Approval {
   createdAt: string;
   updatedAt: string;
   concurrency: string | null;
+  /** The newer request of the concurrency group that has started, so that this one cannot. */
+  supersededBy?: string;
+  /** The request whose run holds the concurrency group, so that a start waits. */
+  running?: string;
+  /** The end of the start window that begins at `notBefore`. */
+  windowEnd?: string;
   highlights: Highlight[];
   /** Omitted if there are no conditional stages, and in lists. */
   routing?: StageRouting[];

@@ -19,17 +19,17 @@ export class StartLoop {
   }
 
   /** Returns the approval as soon as the run with this key may start its action. */
-  run(id: string, key: string, signal: AbortSignal | undefined): Promise<Approval> {
+  run(id: string, key: string, signal: AbortSignal | undefined, reportsResult = false): Promise<Approval> {
     const notice = new WaitNotice();
     return this.repeat(async () => {
       try {
-        return await this.attempt(id, key, signal);
+        return await this.attempt(id, key, signal, reportsResult);
       } catch (failure) {
         if (!(failure instanceof ApprovalsError) || failure.code !== "not-decided") throw failure;
         notice.print(failure.message);
       }
       await this.untilDecided(id, signal);
-      return this.attempt(id, key, signal);
+      return this.attempt(id, key, signal, reportsResult);
     }, signal);
   }
 
@@ -61,15 +61,19 @@ export class StartLoop {
         else if (!failure.canRetry) throw failure;
         else if (this.isOutage(failure)) notice.print(`${failure.message} Retrying.`);
         else if (--attemptsLeft <= 0) throw failure;
+        // The next run should follow its predecessor without a long gap.
+        if (failure.code === "in-progress") backoff.reset();
         await pause(backoff.next(failure.retryAfterMs), signal);
       }
     }
   }
 
   /** Calls `start` once. The server does not hold the call open, because each waiting gate would then need a connection. */
-  async attempt(id: string, key: string, signal: AbortSignal | undefined): Promise<Approval> {
+  async attempt(id: string, key: string, signal: AbortSignal | undefined, reportsResult = false): Promise<Approval> {
+    const content = reportsResult ? { body: JSON.stringify({ reportsResult }) } : {};
+    const call = { method: "POST", path: pathOf(id, "/start"), key, signal, ...content } as const;
     try {
-      const { status, headers, body } = await this.exchange.inTurn<Approval>({ method: "POST", path: pathOf(id, "/start"), key, signal });
+      const { status, headers, body } = await this.exchange.inTurn<Approval>(call);
       const mayStart = status === 200 && headers.get("Approval-Status") === "approved";
       if (mayStart && body) return body;
       throw new ProxyError(this.exchange.url);

@@ -82,9 +82,10 @@ class AsyncApprovalsClient:
         idempotency_key: Optional[str] = None,
         *,
         timeout: Optional[float] = None,
+        reports_result: bool = False,
     ) -> Approval:
         with handover.lend(id, _checked(idempotency_key)) as key:
-            loop = self._client._start_loop(id, key, timeout)
+            loop = self._client._start_loop(id, key, timeout, reports_result)
             return await loop.run_async(self.run)
 
     async def check(self, id: str) -> Approval:

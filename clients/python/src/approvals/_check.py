@@ -24,6 +24,9 @@ def refusal_of(approval: Approval) -> NotApproved:
     status = approval.effective_status
     if status in ("rejected", "cancelled"):
         return Rejected(approval)
+    if status == "revoked" and approval.superseded_by and not approval.revoked:
+        text = f"was superseded: request {approval.superseded_by} has started"
+        return _error(approval, text, 409, ErrorCodes.SUPERSEDED)
     if status == "revoked":
         text = _describe_revocation(approval)
         return _error(approval, text, 410, ErrorCodes.REVOKED)

@@ -131,6 +131,7 @@ class ApprovalsClient:
         idempotency_key: Optional[str] = None,
         *,
         timeout: Optional[float] = None,
+        reports_result: bool = False,
     ) -> Approval:
         """Waits until the action may start, and uses up the approval.
 
@@ -144,9 +145,12 @@ class ApprovalsClient:
         calls have the same key. The key identifies one run: use a random
         value, and never the key of `create` or a job ID. A use by this
         process's gate and the first call after it count as one.
+
+        With `reports_result`, newer runs of the request's concurrency group
+        wait until you call `report_result`. Report even if the action fails.
         """
         with handover.lend(id, _checked(idempotency_key)) as key:
-            return self._start_loop(id, key, timeout).run()
+            return self._start_loop(id, key, timeout, reports_result).run()
 
     def check(self, id: str) -> Approval:
         """Returns the approval if the server says that it holds now.
@@ -429,13 +433,19 @@ class ApprovalsClient:
         return answer
 
     def _start_loop(
-        self, id: str, key: Optional[str], timeout: Optional[float] = None
+        self,
+        id: str,
+        key: Optional[str],
+        timeout: Optional[float] = None,
+        reports_result: bool = False,
     ) -> StartLoop:
         """Without a key, the loop only checks, and uses up nothing."""
         path = _path(id)
         attempt = functools.partial(check, self._exchange, path)
         if key is not None:
-            attempt = functools.partial(start_now, self._exchange, path, key)
+            attempt = functools.partial(
+                start_now, self._exchange, path, key, reports_result
+            )
         return StartLoop(self._waits, id, attempt, timeout)
 
     def _approval(self, call: Call) -> Approval:

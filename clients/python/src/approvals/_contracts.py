@@ -266,6 +266,12 @@ class Approval(JsonObject):
     start_hold: Optional[Hold]
     """The freeze that keeps anything from starting, even after a use."""
     not_before: Optional[datetime.datetime]
+    window_end: Optional[datetime.datetime]
+    """The end of the start window that begins at `not_before`."""
+    superseded_by: Optional[str]
+    """The newer request of the concurrency group that has started."""
+    running: Optional[str]
+    """The request whose run holds the concurrency group."""
     revoked: Optional[Revocation]
     """None unless the approval was revoked. `status` stays `approved`."""
     collected_at: Optional[str]

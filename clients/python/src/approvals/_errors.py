@@ -23,6 +23,8 @@ class ErrorCodes:
     ALREADY_COLLECTED = "already-collected"
     NOT_DECIDED = "not-decided"
     FROZEN = "frozen"
+    IN_PROGRESS = "in-progress"
+    SUPERSEDED = "superseded"
     NOT_VERIFIED = "not-verified"
     ALREADY_VOTED = "already-voted"
     TOO_MANY = "too-many"

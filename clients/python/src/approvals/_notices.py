@@ -40,7 +40,8 @@ class Notices:
 
     def report_delay(self, delay: ApprovalsException) -> None:
         """Reports a response with which the server delays the action."""
-        self._say(delay.code, str(delay))
+        running = delay.problem.get("running", "")
+        self._say(f"{delay.code}{running}", str(delay))
 
     def report_hold(self, pending: Approval) -> None:
         """Reports the hold of a pending request, if it has one."""

@@ -16,13 +16,16 @@ _SHARED_WITH_CHECK = (
 )
 
 
-def start_now(exchange: Exchange, path: str, key: str) -> Approval:
+def start_now(
+    exchange: Exchange, path: str, key: str, reports_result: bool = False
+) -> Approval:
     """Returns the approval at `path`, or raises NotApproved without waiting.
 
     Calls with the same key are one use.
     """
+    body = {"reportsResult": True} if reports_result else None
     try:
-        answer = exchange.request(Call.post(path + "/start", None, key))
+        answer = exchange.request(Call.post(path + "/start", body, key))
     except ApprovalsException as failure:
         if lacks_route(failure):
             check_again = functools.partial(check, exchange, path)

@@ -83,6 +83,9 @@ class StartLoop:
             else:
                 report_outage(failure)
             self._retry_after = failure.retry_after
+            # The next run should follow its predecessor without a long gap.
+            if failure.code == ErrorCodes.IN_PROGRESS:
+                self._backoff.reset()
             # The wait for a first decision needs no pause before it.
             is_pending = failure.code == ErrorCodes.NOT_DECIDED
             self._skips_pause = is_pending and not self._needs_decision
