@@ -66,7 +66,7 @@ internal static class OpenApiOperations
         foreach (var further in metadata.OfType<FurtherContent>())
             Add(operation.Responses, further, context.Document);
         foreach (var header in ResponseHeadersOf(metadata, method).Concat(metadata.OfType<ResponseHeader>()))
-            Add(operation.Responses, header);
+            Add(operation.Responses, header, context.Document!);
         return Task.CompletedTask;
     }
 
@@ -77,20 +77,30 @@ internal static class OpenApiOperations
         response.Content?.TryAdd(further.ContentType, new OpenApiMediaType { Schema = further.Schema is { } name ? new OpenApiSchemaReference(name, document) : QueryValues.Text });
     }
 
-    private static void Add(OpenApiResponses responses, ResponseHeader header)
+    private static void Add(OpenApiResponses responses, ResponseHeader header, OpenApiDocument document)
     {
         if (responses.TryGetValue(header.Status, out var found) && found is OpenApiResponse response)
-            Add(response, header);
+            Add(response, header, document);
     }
 
-    private static void Add(OpenApiResponse response, ResponseHeader header)
+    private static void Add(OpenApiResponse response, ResponseHeader header, OpenApiDocument document)
     {
         response.Headers ??= new Dictionary<string, IOpenApiHeader>(StringComparer.Ordinal);
-        response.Headers.TryAdd(header.Name, new OpenApiHeader
+        response.Headers.TryAdd(header.Name, SharedIfCommon(header, document));
+    }
+
+    /// <summary>Headers that are the same in many operations are defined once.</summary>
+    private static IOpenApiHeader SharedIfCommon(ResponseHeader header, OpenApiDocument document)
+    {
+        var described = new OpenApiHeader
         {
             Description = header.Description,
             Schema = header.Name == "Retry-After" ? new OpenApiSchema { Type = JsonSchemaType.Integer } : QueryValues.Text,
-        });
+        };
+        if (header != RetryConflictAfter && header.Description != ResponseHeader.Version)
+            return described;
+        document.AddComponent<IOpenApiHeader>(header.Name, described);
+        return new OpenApiHeaderReference(header.Name, document);
     }
 
     private static IEnumerable<ResponseHeader> ResponseHeadersOf(IEnumerable<object> metadata, string? method)
@@ -154,11 +164,11 @@ internal static class OpenApiOperations
     {
         var response = Refusal(kinds, problem);
         if (kinds.Contains(ErrorKind.Unauthenticated))
-            Add(response, new ResponseHeader("401", "WWW-Authenticate", "Always Bearer."));
+            Add(response, new ResponseHeader("401", "WWW-Authenticate", "Always Bearer."), document);
         if (kinds.Contains(ErrorKind.RateLimited) || kinds.Contains(ErrorKind.Unavailable))
-            Add(response, new ResponseHeader(Text(kinds[0].Status), "Retry-After", "In seconds."));
+            Add(response, new ResponseHeader(Text(kinds[0].Status), "Retry-After", "In seconds."), document);
         if (kinds.Contains(ErrorKind.InFlight))
-            Add(response, RetryConflictAfter);
+            Add(response, RetryConflictAfter, document);
         if (SharedNameOf(kinds) is not { } name)
             return response;
         document.AddComponent<IOpenApiResponse>(name, response);
