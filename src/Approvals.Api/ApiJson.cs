@@ -58,6 +58,7 @@ namespace Approvals.Api;
 [JsonSerializable(typeof(DelegateBody))]
 [JsonSerializable(typeof(ReplaceBody))]
 [JsonSerializable(typeof(StartBody))]
+[JsonSerializable(typeof(ReleaseBody))]
 [JsonSerializable(typeof(CancelBody))]
 [JsonSerializable(typeof(OverrideBody))]
 [JsonSerializable(typeof(CommentBody))]

@@ -71,6 +71,7 @@ public static class ApiSetup
             .AddFreezes()
             .AddDecisions()
             .AddSingleton<StartWait>()
+            .AddSingleton<RunWait>()
             .AddAudit()
             .AddEvidence()
             .AddChanges()

@@ -9,6 +9,7 @@ using Approvals.Domain.Reporting;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Revoking;
 using Approvals.Domain.Silence;
+using Approvals.Domain.Starting;
 
 namespace Approvals.Domain;
 
@@ -93,6 +94,9 @@ public abstract record Approval
     /// <summary>The snapshot that <see cref="Under"/> attached; null if the freezes are unknown. It is not stored or sent.</summary>
     public FreezeSet? Freezes { get; init; }
 
+    /// <summary>The request's concurrency group. Only a state that was read by its ID has it. It is not stored with the state.</summary>
+    public StartGroup? Group { get; init; }
+
     /// <summary>How many of the request's reminders count as sent for the present deadline, the earliest reminder first.</summary>
     public int RemindersSent { get; init; }
 
@@ -113,13 +117,16 @@ public abstract record Approval
     /// <summary>When whoever asked waits no more; null: as long as people have time.</summary>
     public DateTimeOffset? WaitEnd => Request.WaitsForMs is { } time ? CreatedAt.AddMilliseconds(time) : null;
 
+    /// <summary>No deadline is later than this: the end of the requester's wait or of the start window. Null if there is neither.</summary>
+    internal DateTimeOffset? LatestDeadline => Earlier(WaitEnd, Request.WindowEnd);
+
     /// <summary>
-    /// What happens at the deadline. A timeout rejects if the requester has stopped waiting, or if the request is ready.
+    /// What happens at the deadline. A timeout rejects if it is the latest possible one, or if the request is ready.
     /// It never approves a request with a start time or an incomplete mandatory stage.
     /// For <see cref="TimeoutAction.Approve"/>, <see cref="SilenceRule"/> gives the outcome.
     /// </summary>
     public TimeoutAction TimeoutAction =>
-        WaitEnd <= Deadline || Ready is not null || IsSilenceBlockedByMandatoryStage || IsSilenceBlockedByStartTime
+        LatestDeadline <= Deadline || Ready is not null || IsSilenceBlockedByMandatoryStage || IsSilenceBlockedByStartTime
             ? TimeoutAction.Reject
             : Request.TimeoutAction;
 
@@ -158,9 +165,9 @@ public abstract record Approval
         // The approval may name a person twice. Then the vote counts as both names.
         ?? (person.IsUser && DelegationFrom(person) is null ? Votes.FirstOrDefault(vote => vote.Principals.Contains(person)) : null);
 
-    /// <summary>The end of a timeout that starts now. It is never after the time at which the requester stops waiting.</summary>
+    /// <summary>The end of a timeout that starts now. It is never after the requester's wait or the start window.</summary>
     public DateTimeOffset DeadlineAfter(DateTimeOffset now, long timeoutMs) =>
-        now.AddMilliseconds(timeoutMs) is var end && WaitEnd < end ? WaitEnd.Value : end;
+        now.AddMilliseconds(timeoutMs) is var end && LatestDeadline < end ? LatestDeadline.Value : end;
 
     /// <summary>True if this command has had its effect within the last seconds.</summary>
     public bool HasApplied(Guid commandId)
@@ -184,7 +191,7 @@ public abstract record Approval
     /// <summary>What delays the decision of a pending request. A ready request shows a hold until it is released.</summary>
     public Hold? HoldAt(DateTimeOffset now) => Freezes?.HoldOf(this, now) ?? Ready?.Hold ?? FreezeSet.None.HoldOf(this, now);
 
-    /// <summary>What has happened, for lists, pages and reports. <see cref="Starting.StartRules"/> says whether to act.</summary>
+    /// <summary>What has happened, for lists, pages and reports. <see cref="StartRules"/> says whether to act.</summary>
     /// <param name="now">The database's time. A revocation or restore applies at any time, because clocks can lag.</param>
     public EffectiveStatus EffectiveStatusAt(DateTimeOffset now) => this switch
     {
@@ -199,6 +206,22 @@ public abstract record Approval
 
     /// <summary>When the change of an administration request was applied. A later expiry or revocation does not undo the change.</summary>
     public DateTimeOffset? AppliedAt() => this is Decided { Request.Administration: not null } decided ? decided.CollectedAt : null;
+
+    /// <summary>The newer request of the group that has started while this one was pending or unused; null if there is none.</summary>
+    public Guid? SupersededBy() =>
+        this is Pending or Decided { Decision.Outcome: Outcome.Approved, IsUnused: true } ? Group?.SuccessorOf(this, run: null) : null;
+
+    /// <summary>The run that a start would wait for; null if there is none, or if the request can no longer start.</summary>
+    public RunInProgress? RunningBeforeAt(DateTimeOffset now)
+    {
+        var isOpen = this is Pending or Decided { Erased: false, Result: null };
+        if (!isOpen || EffectiveStatusAt(now) is not (EffectiveStatus.Pending or EffectiveStatus.Approved))
+            return null;
+        var run = (this as Decided)?.CollectedBy;
+        return Group?.SuccessorOf(this, run) is null && Group?.RunningBeside(run) is { } running && running.Id != Id ? running : null;
+    }
+
+    private static DateTimeOffset? Earlier(DateTimeOffset? one, DateTimeOffset? other) => one is null || other < one ? other : one;
 
     /// <summary>An approval that waits for its decision.</summary>
     public sealed record Pending : Approval;
@@ -248,16 +271,19 @@ public abstract record Approval
         /// <summary>True if the approval was valid until a restore.</summary>
         public bool IsExpiredByRestore => RestoredAt is not null && RestoredAt == ValidUntil;
 
-        private DateTimeOffset? ExpiresAt => Decision.Outcome == Outcome.Approved && Request.ValidForMs is { } time ? Decision.At.AddMilliseconds(time) : null;
+        private DateTimeOffset? ExpiresAt => Decision.Outcome == Outcome.Approved && Request.ValidForMs is { } time
+            ? Earlier(Decision.At.AddMilliseconds(time), Request.WindowEnd)
+            : null;
 
-        /// <summary>True if the request was rejected at creation because its hold outlasted the requester's wait.</summary>
+        /// <summary>True if the request was rejected at creation because its hold outlasted its wait, or its window had ended.</summary>
         public bool IsRejectedForHold() => Decision is { Outcome: Outcome.Rejected, Cause: Cause.Auto }
-            && WaitEnd is not null
+            && (WaitEnd is not null || Request.WindowEnd <= CreatedAt)
             && Request.Routing?.AutoReject.Any(rule => rule.Held) != true;
+
+        /// <summary>True if the request was rejected at creation because its start window had already ended.</summary>
+        public bool IsRejectedForWindow() => IsRejectedForHold() && Request.WindowEnd <= CreatedAt;
 
         /// <summary>What the requester got for this audience; null if nothing.</summary>
         public Redemption? RedemptionFor(string audience) => Redemptions.FirstOrDefault(redemption => redemption.Audience == audience);
-
-        private static DateTimeOffset? Earlier(DateTimeOffset? one, DateTimeOffset? other) => one is null || other < one ? other : one;
     }
 }

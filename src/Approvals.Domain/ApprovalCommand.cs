@@ -140,14 +140,9 @@ public abstract record ApprovalCommand
     /// <param name="Allowance">The ID of the approval that granted the allowance.</param>
     public sealed record ReturnToApprovers(Guid Allowance) : ApprovalCommand;
 
-    /// <summary>Cancels a pending request, or revokes a frozen approval, because a newer one takes its place.</summary>
+    /// <summary>Cancels a pending request because a newer one takes its place.</summary>
     /// <param name="By">The newer approval.</param>
-    public sealed record Supersede(Guid By) : ApprovalCommand
-    {
-        /// <summary>True if the database shows that the requester collects the approval before acting, and has not done so.</summary>
-        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-        public bool AwaitsCollection { get; init; }
-    }
+    public sealed record Supersede(Guid By) : ApprovalCommand;
 
     /// <summary>Withdraws an approval, so that it opens no gate and cannot be redeemed.</summary>
     public sealed record Revoke(Caller Caller, string Reason) : ApprovalCommand
@@ -161,14 +156,22 @@ public abstract record ApprovalCommand
     /// <param name="Run">The same for all calls of one run, and different for any other run.</param>
     public sealed record Start(Caller Caller, string Run) : ApprovalCommand
     {
-        /// <summary>True if the run will report a result.</summary>
+        /// <summary>True if the run will report a result. Until then, it holds its concurrency group.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool ReportsResult { get; init; }
 
-        /// <summary>True while a node runs that knows neither this command nor its event. The start then has no event.</summary>
+        /// <summary>True for <c>collect</c>, whose released callers cannot wait for another run.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsCollection { get; init; }
+
+        /// <summary>True while a node runs that knows neither this command nor its event. The start then has no event or order.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsBesideOlderNode { get; init; }
     }
+
+    /// <summary>Frees the concurrency group of a waiting approval from a run that will report no result.</summary>
+    /// <param name="Running">The ID of that run's request.</param>
+    public sealed record ReleaseRun(Caller Caller, Guid Running, string Reason) : ApprovalCommand;
 
     /// <summary>Records how the approved action ended. Only the requester may do this, once.</summary>
     public sealed record ReportResult(Caller Caller, ResultOutcome Outcome) : ApprovalCommand

@@ -218,6 +218,10 @@ public abstract record ApprovalEvent
     /// <param name="ReportsResult">True if the run said that it will report a result.</param>
     public sealed record Started(bool ReportsResult) : ApprovalEvent;
 
+    /// <summary>Someone freed the concurrency group from another run, which had reported no result.</summary>
+    /// <param name="Running">The ID of that run's request.</param>
+    public sealed record RunReleased(Guid Running, string Reason) : ApprovalEvent;
+
     /// <summary>The requester reported how the approved action ended.</summary>
     public sealed record ResultReported(ResultOutcome Outcome, long? ExitCode, string? Message, string? Link) : ApprovalEvent;
 

@@ -52,6 +52,18 @@ public sealed record ApprovalView
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? NotBefore { get; init; }
 
+    /// <summary>The end of the start window that begins at <see cref="NotBefore"/>. Omitted if there is none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? WindowEnd { get; init; }
+
+    /// <summary>The newer request of the concurrency group that has started. Omitted if there is none, and in pending lists.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Guid? SupersededBy { get; init; }
+
+    /// <summary>The request whose run holds the concurrency group, so that a start waits. Omitted if there is none, and in lists.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Guid? Running { get; init; }
+
     /// <summary>The exemptions from freezes. Omitted if there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<Exemption>? Exemptions { get; init; }
@@ -102,7 +114,7 @@ public sealed record ApprovalView
     /// <summary>The named policy that set the rules; null if the requester chose them.</summary>
     public required PolicyReference? Policy { get; init; }
 
-    /// <summary>A newer request of the same requester, policy and workflow with this text replaces this one; null: none does.</summary>
+    /// <summary>The concurrency group, in which a newer request replaces an older one; null if there is none.</summary>
     public required string? Concurrency { get; init; }
 
     /// <summary>What people see first, as the requester or the policy says it. Empty if neither does.</summary>
@@ -260,8 +272,11 @@ public sealed record ApprovalView
             Status = StatusOf(approval),
             EffectiveStatus = approval.EffectiveStatusAt(now),
             Hold = approval.HoldAt(now),
-            StartHold = approval.Freezes?.StartHoldOf(approval, now),
+            StartHold = approval.SupersededBy() is null ? approval.Freezes?.StartHoldOf(approval, now) : null,
             NotBefore = request.NotBefore,
+            WindowEnd = request.WindowEnd,
+            SupersededBy = approval.SupersededBy(),
+            Running = approval.RunningBeforeAt(now)?.Id,
             Exemptions = approval.Exemptions.Count > 0 ? approval.Exemptions : null,
             Title = request.Title,
             Description = request.Description,
@@ -326,6 +341,7 @@ public sealed record ApprovalView
         var omitsRemarks = approval.AreRemarksLeftOut || Remarks.AreLarge(approval);
         return view with
         {
+            Running = null,
             SkippedStages = null,
             Unchecked = UncheckedRule.ReasonsOf(approval.Request),
             Comments = null,

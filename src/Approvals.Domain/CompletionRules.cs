@@ -35,15 +35,7 @@ internal static class CompletionRules
     {
         if (context.Approval is Approval.Pending { Request.Administration: null })
             context.Raise(ApprovalEvent.Decided.Cancellation(Cause.Superseded, []) with { SupersededBy = command.By });
-        // A revocation would also end an allowance, which the newer request does not replace.
-        if (!command.AwaitsCollection || context.Approval is not Approval.Decided { Erased: false, Allowance: null } approval)
-            return GuardResult.Done;
-        if (!approval.IsUnused || context.ConsultFreezes().StartHoldOf(approval, context.Now) is null)
-            return GuardResult.Done;
-
-        var requester = approval.Request.Requester;
-        var revoked = new ApprovalEvent.Revoked(requester, $"A newer request replaced it during a freeze: {command.By}");
-        return context.Accept(command, new Caller(requester, [], Roles.Requester), revoked);
+        return GuardResult.Done;
     }
 
     public static GuardResult Erase(DecisionContext context, ApprovalCommand.Erase command) =>

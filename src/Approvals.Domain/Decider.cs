@@ -52,6 +52,7 @@ public static class Decider
             ApprovalCommand.ReturnToApprovers withdrawn => HoldRules.ReturnToApprovers(context, withdrawn),
             ApprovalCommand.Supersede supersede => CompletionRules.Supersede(context, supersede),
             ApprovalCommand.Start start => StartRules.Start(context, start),
+            ApprovalCommand.ReleaseRun release => OrderRules.Release(context, release),
             ApprovalCommand.Redeem redeem => RedemptionRules.Redeem(context, redeem),
             ApprovalCommand.Revoke revoke => RevocationRules.Revoke(context, revoke),
             ApprovalCommand.ReportResult report => ResultRules.Report(context, report),

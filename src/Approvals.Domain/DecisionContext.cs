@@ -15,6 +15,7 @@ public sealed class DecisionContext(Guid id, Approval? approval, DateTimeOffset 
     private DateTimeOffset? timerDue;
     private long? freezeChanges;
     private RunStart? start;
+    private StartGroup? group;
 
     public Guid Id { get; } = id;
 
@@ -67,6 +68,7 @@ public sealed class DecisionContext(Guid id, Approval? approval, DateTimeOffset 
         TimerDue = timerDue,
         FreezeChanges = freezeChanges,
         Start = start,
+        Group = group,
         Changed = start?.IsFirst == true || events.Exists(recorded => recorded.Actor is not null),
     };
 
@@ -91,6 +93,13 @@ public sealed class DecisionContext(Guid id, Approval? approval, DateTimeOffset 
         var decided = (Approval.Decided)Approval!;
         start = new RunStart(run, decided.UpdatedAt > Now ? decided.UpdatedAt : Now, isFirst);
         Approval = decided with { CollectedBy = run, CollectedAt = isFirst ? start.At : decided.CollectedAt };
+    }
+
+    /// <summary>Replaces the concurrency group, and makes the commit fail unless the stored group still has the same revision.</summary>
+    internal void ChangeGroup(StartGroup changed)
+    {
+        group = changed;
+        Approval = Approval! with { Group = changed };
     }
 
     /// <summary>Makes the database reject the result before this time.</summary>

@@ -22,6 +22,9 @@ public sealed record DecisionResult(Approval? After, IReadOnlyList<RecordedEvent
     /// <summary>The claim that must be committed, even without events; null if the command starts nothing.</summary>
     public RunStart? Start { get; init; }
 
+    /// <summary>The group to commit, even without events, and the revision that the database must have. Null for none.</summary>
+    public StartGroup? Group { get; init; }
+
     /// <summary>
     /// True if the command itself had an effect. False if only timers had one, so that the caller learns that the command was a repeat.
     /// </summary>

@@ -8,6 +8,7 @@ using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Receipts;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Starting;
 
 namespace Approvals.Domain;
 
@@ -47,6 +48,8 @@ namespace Approvals.Domain;
 [JsonSerializable(typeof(ApprovalEvent.Reopened))]
 [JsonSerializable(typeof(ApprovalEvent.Exempted))]
 [JsonSerializable(typeof(ApprovalEvent.Started))]
+[JsonSerializable(typeof(ApprovalEvent.RunReleased))]
+[JsonSerializable(typeof(StartGroup))]
 public sealed partial class DomainJson : JsonSerializerContext
 {
     /// <summary>Escapes only what JSON requires, because the text is stored and hashed, and is never put into HTML as it is.</summary>

@@ -70,6 +70,7 @@ public static class Evolver
             ApprovalEvent.Started => Known(approval) is Approval.Decided decided
                 ? decided with { CollectedAt = decided.CollectedAt ?? recorded.At }
                 : approval!,
+            ApprovalEvent.RunReleased => Known(approval),
             ApprovalEvent.Redeemed redeemed => Known(approval) is Approval.Decided decided
                 ? decided with { Redemptions = [.. decided.Redemptions, redeemed.Redemption] }
                 : approval!,
@@ -201,6 +202,7 @@ public static class Evolver
         PausedMs = approval.PausedMs,
         Exemptions = approval.Exemptions,
         Freezes = approval.Freezes,
+        Group = approval.Group,
         RemindersSent = approval.RemindersSent,
         NudgedAt = approval.NudgedAt,
         Keys = approval.Keys,

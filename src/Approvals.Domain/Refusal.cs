@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Approvals.Domain.Holds;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Revoking;
@@ -9,6 +10,10 @@ namespace Approvals.Domain;
 /// <param name="Errors">Messages by field, if the refusal is about fields.</param>
 public sealed record Refusal(RefusalCode Code, string Detail, IReadOnlyDictionary<string, string[]>? Errors = null)
 {
+    /// <summary>With <see cref="RefusalCode.InProgress"/>, the request of the run that holds the group.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Guid? Running { get; init; }
+
     /// <summary>Also for an approval that the caller may not see, so that nobody learns that it exists.</summary>
     public static Refusal NotFound { get; } = new(RefusalCode.NotFound, "The approval does not exist, or you do not have permission to view it.");
 
@@ -58,6 +63,21 @@ public sealed record Refusal(RefusalCode Code, string Detail, IReadOnlyDictionar
 
     /// <summary>For a valid approval that a freeze covers.</summary>
     public static Refusal Frozen(Hold hold) => new(RefusalCode.Frozen, $"The approved action cannot start yet. {hold.Describe()}");
+
+    /// <summary>For a request in whose concurrency group a newer one has started.</summary>
+    internal static Refusal Superseded(Guid newer) => new(
+        RefusalCode.Superseded, $"A newer request in the same concurrency group has started: {newer}. This one can no longer start.");
+
+    /// <summary>Names only the ID of the other request, because the caller may not be allowed to read it.</summary>
+    internal static Refusal InProgress(Guid waiting, Guid running)
+    {
+        var remedy = $"If that run has died, release it with: approvals release {waiting} --running {running} --reason \"The run died\"";
+        var obstacle = $"Waiting for the result of request {running}, which runs in the same concurrency group.";
+        return new(RefusalCode.InProgress, $"{obstacle} {remedy}")
+        {
+            Running = running,
+        };
+    }
 
     /// <summary>For a request that cannot be read.</summary>
     public static Refusal Invalid(IReadOnlyDictionary<string, string[]> errors) => new(RefusalCode.InvalidRequest, "One or more fields are missing or invalid. See errors for details.", errors);

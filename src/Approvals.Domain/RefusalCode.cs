@@ -83,4 +83,10 @@ public enum RefusalCode
 
     /// <summary>A freeze prevents the approved action from starting.</summary>
     Frozen,
+
+    /// <summary>A newer request of the concurrency group has started.</summary>
+    Superseded,
+
+    /// <summary>Another run holds the concurrency group.</summary>
+    InProgress,
 }

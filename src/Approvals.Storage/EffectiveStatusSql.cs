@@ -23,8 +23,12 @@ internal static class EffectiveStatusSql
         var expiresAt = dialect.Either(
             @"r.decided_at + (replace(r.request, '\u0000', '\ufffd')::json ->> 'validForMs')::bigint * interval '1 millisecond'",
             "r.decided_at + json_extract(r.request, '$.validForMs')");
+        var windowEnd = dialect.Either(
+            @"(replace(r.request, '\u0000', '\ufffd')::json ->> 'windowEnd')::timestamptz",
+            "round(unixepoch(json_extract(r.request, '$.windowEnd'), 'subsec') * 1000)");
         return $"""
             (r.request LIKE '%"validForMs":%' AND coalesce({expiresAt} <= clock_timestamp(), false)
+              OR r.request LIKE '%"windowEnd":%' AND coalesce({windowEnd} <= clock_timestamp(), false)
               OR {RestoreSql.AfterApproval} IS NOT NULL)
             """;
     }

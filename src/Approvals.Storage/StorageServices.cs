@@ -57,6 +57,7 @@ using Approvals.Storage.Scim;
 using Approvals.Storage.Setup;
 using Approvals.Storage.Silence;
 using Approvals.Storage.Sqlite;
+using Approvals.Storage.Starting;
 using Approvals.Storage.Statistics;
 using Approvals.Storage.Timers;
 using Approvals.Storage.TwoPerson;
@@ -157,6 +158,7 @@ public static class StorageServices
             .AddSingleton<IShortIds, ShortIds>()
             .AddSingleton<IRelatedRequests, RelatedRequests>()
             .AddSingleton<ISupersededRequests, SupersededRequests>()
+            .AddSingleton<IStartGroups, StartGroups>()
             .AddSingleton<IProtectionKeys, ProtectionKeys>()
             .AddSingleton<IBacklogReader, BacklogReader>();
     }

@@ -6,6 +6,7 @@ using Approvals.Application.Journal;
 using Approvals.Domain;
 using Approvals.Domain.Holds;
 using Approvals.Domain.Silence;
+using Approvals.Domain.Starting;
 using Microsoft.Extensions.Logging;
 
 namespace Approvals.Actors.Entities;
@@ -136,19 +137,22 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
         // The freezes are read before the clock, so that a release is never dated before its lift.
         var freezes = services.Reads.Freezes;
         var now = services.Clock.Now;
-        if (!EvidenceRead.IsNeeded(state, services, now))
+        if (!EvidenceRead.IsNeeded(state, requests, services, now))
         {
-            Decide(requests, freezes, now, evidence: null);
+            Decide(requests, freezes, now, evidence: null, group: null);
             return;
         }
 
         waiting = requests;
         evidenceRead = new EvidenceRead();
-        evidenceRead.Start(state!, services, Self);
+        evidenceRead.Start(state!, services, now, Self);
     }
 
-    private void Decide(List<PendingCommand> requests, FreezeSet freezes, DateTimeOffset now, SilenceEvidence? evidence)
+    private void Decide(List<PendingCommand> requests, FreezeSet freezes, DateTimeOffset now, SilenceEvidence? evidence, StartGroup? group)
     {
+        // Other entities change the group, so it is valid only for the commands for which it was read.
+        if (state is not null && !ReferenceEquals(state.Group, group))
+            state = state with { Group = group };
         EntityCommit commit;
         try
         {
@@ -165,8 +169,8 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
             throw;
         }
 
-        // A start without an event also takes this path, because it depends on the freezes. Its check writes the claim.
-        if (commit.DependsOnFreezes || StateCheck.IsNeeded(requests, confirmedFor))
+        // A start or a result without an event also takes this path. Its check writes the claim and the group.
+        if (commit.DependsOnFreezes || commit.ChangesGroup || StateCheck.IsNeeded(requests, confirmedFor))
         {
             Check(commit);
             return;
@@ -232,12 +236,26 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
         }
         else
         {
-            if (answer.Withdrawal is { } withdrawal)
-                requests.Insert(0, PendingCommand.Timer with { Own = withdrawal });
-            Decide(requests, services.Reads.Freezes, services.Clock.Now, answer.Silence);
+            DecideWith(answer, requests);
         }
 
         StopWhenDone();
+    }
+
+    private void DecideWith(EvidenceRead.Answered answer, List<PendingCommand> requests)
+    {
+        var freezes = services.Reads.Freezes;
+        var now = services.Clock.Now;
+        // The deadline can pass while only the group is being read.
+        if (answer.Silence is null && EvidenceRead.NeedsSilence(state!, services, now))
+        {
+            Begin(requests);
+            return;
+        }
+
+        if (answer.Withdrawal is { } withdrawal)
+            requests.Insert(0, PendingCommand.Timer with { Own = withdrawal });
+        Decide(requests, freezes, now, answer.Silence, answer.Group);
     }
 
     private void Check(EntityCommit commit)

@@ -61,6 +61,8 @@ internal sealed class EntityCommit
     /// <summary>True if the replies are valid only while the freezes are unchanged.</summary>
     public bool DependsOnFreezes => After is not null && results.Exists(result => result.FreezeChanges is not null);
 
+    public bool ChangesGroup => results.Exists(result => result.Group is not null);
+
     /// <summary>The state that follows; null when there is no such approval.</summary>
     public Approval? After => results[^1].After;
 

@@ -51,6 +51,7 @@ public sealed class ApprovalMessageSerializer(ExtendedActorSystem system) : Seri
         new CommandForm<ApprovalCommand.Override>("override.1", WireJson.Compact.OverrideOnWire),
         new CommandForm<ApprovalCommand.Supersede>("supersede.1", WireJson.Compact.SupersedeOnWire),
         new CommandForm<ApprovalCommand.Start>("start.1", WireJson.Compact.StartOnWire),
+        new CommandForm<ApprovalCommand.ReleaseRun>("release-run.1", WireJson.Compact.ReleaseRunOnWire),
         new CommandForm<ApprovalCommand.Redeem>("redeem.1", WireJson.Compact.RedeemOnWire),
         new CommandForm<ApprovalCommand.Revoke>("revoke-approval.1", WireJson.Compact.RevokeOnWire),
         new CommandForm<ApprovalCommand.ReportResult>("report-result.1", WireJson.Compact.ReportResultOnWire),
@@ -245,6 +246,7 @@ internal sealed class UseAllowanceConverter : JsonConverter<ApprovalCommand.UseA
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.Revoke>), TypeInfoPropertyName = "RevokeOnWire")]
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.ReportResult>), TypeInfoPropertyName = "ReportResultOnWire")]
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.EndAllowance>), TypeInfoPropertyName = "EndAllowanceOnWire")]
+[JsonSerializable(typeof(CommandOnWire<ApprovalCommand.ReleaseRun>), TypeInfoPropertyName = "ReleaseRunOnWire")]
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.Exempt>), TypeInfoPropertyName = "ExemptOnWire")]
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.ReturnToApprovers>), TypeInfoPropertyName = "ReturnToApproversOnWire")]
 [JsonSerializable(typeof(CommandOnWire<ApprovalCommand.Erase>), TypeInfoPropertyName = "EraseOnWire")]

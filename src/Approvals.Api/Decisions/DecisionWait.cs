@@ -78,7 +78,7 @@ public sealed class DecisionWait(
     private async ValueTask<(DecisionWaitResult Seen, bool HasEnded)> BeginAsync(
         Guid id, Caller caller, HttpContext context, Func<Approval, bool>? isHopeless)
     {
-        if (RecentlyPending(id, caller, context.GetCallerEnd()) is { } pending && isHopeless?.Invoke(pending) != true)
+        if (RecentlyPending(id, caller, context.GetCallerEnd()) is { } pending && MayWaitWithoutReading(pending, isHopeless))
             return (new DecisionWaitResult(pending.Version, null) { IsUnconfirmed = true }, false);
         if (await reader.FindAsync(id, caller, context.RequestAborted) is not { } approval)
             return (DecisionWaitResult.Unknown, true);
@@ -87,6 +87,10 @@ public sealed class DecisionWait(
         var waits = seen.IsPending || IsFrozen(seen);
         return (seen, !waits || isHopeless?.Invoke(approval) == true);
     }
+
+    /// <summary>Only a read shows whether a newer request of the group has started.</summary>
+    private static bool MayWaitWithoutReading(Approval.Pending pending, Func<Approval, bool>? isHopeless) =>
+        isHopeless is null || (!GroupKey.MayApplyTo(pending) && !isHopeless(pending));
 
     private bool IsFrozen(DecisionWaitResult seen) => seen.Decided is not null && check.Judge(seen.Decided) is StartVerdict.Wait;
 
@@ -100,7 +104,9 @@ public sealed class DecisionWait(
             var hasChanged = await Task.WhenAny(change, freezes.NextChange, Task.Delay(FreezeCheckInterval, time, stop)) == change;
             stop.ThrowIfCancellationRequested();
             var approval = seen.Decided!;
-            if (!hasChanged && freezes.Current.Changes <= approval.Freezes?.Changes && IsFrozen(seen))
+            // A newer start supersedes the approval without an event on it.
+            var mayHaveChanged = hasChanged || approval.Group is not null;
+            if (!mayHaveChanged && freezes.Current.Changes <= approval.Freezes?.Changes && IsFrozen(seen))
                 continue;
 
             await lifetime.CheckAsync();
@@ -128,8 +134,8 @@ public sealed class DecisionWait(
         await lifetime.CheckAsync();
         if (lifetime.HasExpired)
             throw new OperationCanceledException();
-        // A freeze can have begun since the decision.
-        if (change.Decided is not null && freezes.Current.All.Count > 0)
+        // A freeze can have begun since the decision, or a newer request of the group can have started.
+        if (change.Decided is not null && (freezes.Current.All.Count > 0 || GroupKey.MayApplyTo(change.Decided)))
             return await ReadAsync(change.Id, lifetime.Caller, aborted);
         if (change.Decided is { } decided)
             return Visibility.MayRead(decided, lifetime.Caller) ? new DecisionWaitResult(decided.Version, decided) : DecisionWaitResult.Unknown;

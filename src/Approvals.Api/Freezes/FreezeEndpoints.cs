@@ -1,6 +1,7 @@
 using Approvals.Api.Commands;
 using Approvals.Application.Freezes;
 using Approvals.Application.Holds;
+using Approvals.Application.Reading;
 using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Holds;
@@ -10,6 +11,7 @@ using Approvals.Http.Answers;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
 using Approvals.Http.OpenApi;
+using Approvals.Http.Queries;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace Approvals.Api.Freezes;
@@ -31,6 +33,7 @@ internal static class FreezeEndpoints
         operators.MapPost("", Start).WithName("StartFreeze").WithSummary("Starts or plans a freeze. Requires the operator role.")
             .Accepts<FreezeSpec>(JsonAnswer.ContentType).Produces<FreezeView>(201);
         operators.MapGet("/{id}/releases", PreviewLift).WithName("PreviewLift")
+            .WithQuery("olderThan", "A request's ID. Keeps only the older requests of its policy that could still start after it.")
             .WithSummary("Lists up to 100 requests that lifting the freeze would release, with their total. Requires the operator role.");
         operators.MapDelete("/{id}", Lift).WithName("LiftFreeze").WithSummary("Lifts a freeze. Requires the operator role.")
             .Produces(204, "The freeze has ended.").ProducesProblem(ErrorKind.ApprovalRequired);
@@ -56,12 +59,19 @@ internal static class FreezeEndpoints
     }
 
     private static async Task<Results<JsonAnswer<ReleaseList>, Problem>> PreviewLift(
-        ReadRequest request, FreezeService freezes, DatabaseClock clock)
+        ReadRequest request, FreezeService freezes, DatabaseClock clock, IApprovalReader reader)
     {
+        var query = new QueryReader(request.Context.Request);
+        var hotfixId = query.Id("olderThan");
+        query.ThrowIfInvalid();
+        var hotfix = hotfixId is { } id ? await reader.FindAsync(id, request.Caller, request.Context.RequestAborted) : null;
+        if (hotfixId is not null && hotfix is null)
+            return Problems.Of(Refusal.NotFound, null);
         if (await freezes.PreviewLiftAsync(request.Id, request.Context.RequestAborted) is not { } preview)
             return Problems.Of(FreezeService.NotFound, null);
-        var items = preview.Items.Select(clock.ListItemOf).ToList();
-        return JsonAnswer.Of(new ReleaseList(items, preview.Total, items.ConvertAll(NoticesOf), LiftedRequests.Boundary));
+        var items = preview.Items.Where(item => hotfix is null || FreezeService.CanUndo(item, hotfix)).Select(clock.ListItemOf).ToList();
+        var total = preview.Total - (preview.Items.Count - items.Count);
+        return JsonAnswer.Of(new ReleaseList(items, total, items.ConvertAll(NoticesOf), LiftedRequests.Boundary));
 
         IReadOnlyList<string> NoticesOf(ApprovalView item) =>
             [.. preview.Notices[item.Id].Select(notice => notice.Text(at => LocalTime.Text(at, TimeZoneInfo.Utc)))];

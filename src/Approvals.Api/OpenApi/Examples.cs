@@ -46,6 +46,8 @@ public static class Examples
 
     public const string Exempt = """{ "reason": "This is the fix for incident 77." }""";
 
+    public const string Release = """{ "running": "0199a0b0-0000-7000-8000-000000000001", "reason": "The runner was shut down." }""";
+
     public const string Redeem = """{ "audience": "vault" }""";
 
     public const string ReportResult = """{ "outcome": "failed", "exitCode": 1, "message": "The health check timed out." }""";
@@ -112,6 +114,7 @@ public static class Examples
         "ErasePerson" => Erase,
         "StartFreeze" => StartFreeze,
         "Exempt" => Exempt,
+        "ReleaseRun" => Release,
         "Redeem" => Redeem,
         "ReportResult" => ReportResult,
         "Comment" => Comment,

@@ -29,6 +29,7 @@ public static class RedeemEndpoints
     {
         app.MapPost("/api/approvals/{id}/redeem", Redeem).RequireCaller().WithTags("Approvals")
             .WithName("Redeem").WithSummary("Exchanges an approval for a short-lived token. Any system that trusts this server as an OpenID Connect issuer can verify the token.")
+            .ProducesProblem(ErrorKind.Superseded)
             .ProducesProblem(
                 ErrorKind.Forbidden, ErrorKind.PolicyViolation, ErrorKind.NotDecided, ErrorKind.NotApproved, ErrorKind.AlreadyRedeemed, ErrorKind.ContextMismatch,
                 ErrorKind.Expired, ErrorKind.Erased, ErrorKind.VersionMismatch, ErrorKind.Frozen);

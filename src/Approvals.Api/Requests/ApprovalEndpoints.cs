@@ -74,11 +74,11 @@ internal static class ApprovalEndpoints
         return TypedResults.StatusCode(StatusCodes.Status304NotModified);
     }
 
-    /// <summary>Expiry, collecting, and the start or end of a hold change the response without an event.</summary>
+    /// <summary>Expiry, collecting, other runs, and the start or end of a hold change the response without an event.</summary>
     private static bool CanDifferAtSameVersion(Approval approval, DatabaseClock clock, FreezeCache freezes)
     {
         var status = clock.StatusOf(approval);
-        if (status == EffectiveStatus.Expired || approval is Approval.Decided { CollectedAt: not null })
+        if (status == EffectiveStatus.Expired || approval is Approval.Decided { CollectedAt: not null } || approval.Group is not null)
             return true;
 
         var wasEverFrozen = approval.Freezes?.All.Count > 0 || freezes.Current.Changes > 0;

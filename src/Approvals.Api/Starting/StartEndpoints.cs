@@ -18,14 +18,21 @@ internal static class StartEndpoints
             .WithQuery("wait", "How long to wait, in seconds, from 0 to 60. Defaults to 0.")
             .WithResponseHeader("200", DecisionEndpoints.StatusHeader, "The value is approved.")
             .WithResponseHeader("408", "Retry-After", "In seconds.")
-            .ProducesProblem(ErrorKind.Forbidden, ErrorKind.StartAwaitsDecision, ErrorKind.StartAwaitsLift)
-            .ProducesProblem(ErrorKind.NotApproved, ErrorKind.AlreadyCollected)
+            .ProducesProblem(ErrorKind.Forbidden, ErrorKind.StartAwaitsDecision, ErrorKind.StartAwaitsLift, ErrorKind.StartAwaitsRun)
+            .ProducesProblem(ErrorKind.NotApproved, ErrorKind.AlreadyCollected, ErrorKind.Superseded)
             .ProducesProblem(ErrorKind.Expired, ErrorKind.StartRevoked, ErrorKind.Erased);
         approvals.MapPost("/{id}/collect", Collect).WithName("Collect")
             .WithSummary("Collects any decision, including a rejection, for a single run of the requester. To guard an action, use start.")
             .ProducesProblem(ErrorKind.Forbidden, ErrorKind.NotDecided, ErrorKind.AlreadyCollected, ErrorKind.Frozen)
-            .ProducesProblem(ErrorKind.Expired, ErrorKind.Erased);
+            .ProducesProblem(ErrorKind.Superseded, ErrorKind.Expired, ErrorKind.Erased);
+        approvals.MapPost("/{id}/release", Release).WithName("ReleaseRun")
+            .WithSummary("Frees the concurrency group of a waiting approval from a run that has died without a result.")
+            .ProducesProblem(ErrorKind.Forbidden, ErrorKind.VersionMismatch, ErrorKind.NotDecided, ErrorKind.NotApproved)
+            .ProducesProblem(ErrorKind.Superseded, ErrorKind.Expired, ErrorKind.Erased);
     }
+
+    private static Task<Results<ApprovalAnswer, Problem>> Release(CommandRequest<ReleaseBody> request, HttpCommands commands) =>
+        commands.SendAsync(request, request.Body.CommandOf(request.Caller));
 
     private static async Task<Results<ApprovalAnswer, Problem>> Start(StartRequest request, StartWait waiting)
     {

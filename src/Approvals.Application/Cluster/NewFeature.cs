@@ -74,4 +74,7 @@ public enum NewFeature
 
     /// <summary>The start command and its event, which older versions cannot read. A start never excludes those versions.</summary>
     Starts,
+
+    /// <summary>The order of starts, its release event and start windows, which older versions would ignore or could not read.</summary>
+    Order,
 }

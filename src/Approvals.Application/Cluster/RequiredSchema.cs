@@ -24,6 +24,8 @@ public static class RequiredSchema
         if (request is { UsesClaims: true, Workload: { OutsiderEvent: not null } or { AllClaims: not null } })
             yield return new(NewFeature.GuardedClaims, PreventsRollback: false);
 
+        if (request.SharesConcurrency)
+            yield return new(NewFeature.Order);
         if (request.NotBefore is not null)
             yield return new(NewFeature.Freezes);
         if (request.MaxSignInAgeMs is not null)
@@ -49,6 +51,8 @@ public static class RequiredSchema
     /// <summary>For saving a policy.</summary>
     public static IEnumerable<SchemaRequirement> Of(PolicyDocument policy)
     {
+        if (policy.ShareConcurrency == true)
+            yield return new(NewFeature.Order);
         if (policy.MaxSignInAgeMs is not null)
             yield return new(NewFeature.SignInAge);
         if (NeedsFacts(policy))
@@ -72,6 +76,7 @@ public static class RequiredSchema
     /// <returns>Null if every version can execute the command.</returns>
     public static (SchemaRequirement Requirement, Caller Caller)? Of(ApprovalCommand command) => command switch
     {
+        ApprovalCommand.ReleaseRun release => (new(NewFeature.Order, PreventsRollback: false), release.Caller),
         ApprovalCommand.Pseudonymize rename => (new(NewFeature.Governance), rename.Caller),
         ApprovalCommand.Override { Inputs: not null } decide => (new(NewFeature.OverrideInputs), decide.Caller),
         ApprovalCommand.ReportResult report => (new(NewFeature.Workloads), report.Caller),

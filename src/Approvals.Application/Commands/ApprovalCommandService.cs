@@ -102,7 +102,7 @@ public sealed class ApprovalCommandService(
             result = result with { Approval = await waiting.ApproveAsync(granting) };
 
         var hasJustDecided = result.Changed && command is ApprovalCommand.CastVote or ApprovalCommand.Override;
-        if (hasJustDecided)
+        if (hasJustDecided && !result.MayBeSuperseded())
             return result.WithFreezesConfirmed();
         return await result.WithStoredFactsAsync(reader, cancellationToken);
     }

@@ -28,7 +28,8 @@ public sealed class CommandSchemaGuard(IApprovalReader reader, IOlderVersions ol
             return null;
         }
 
-        if (Decider.Decide(id, approval, command, approval?.UpdatedAt ?? default).Refusal is { } refusal)
+        // A refused result can still free its concurrency group.
+        if (Decider.Decide(id, approval, command, approval?.UpdatedAt ?? default) is { Refusal: { } refusal, Group: null })
             return new CommandResult(approval, refusal, Changed: false);
         await older.RequireAsync([requirement], cancellationToken);
         return null;

@@ -4,6 +4,7 @@ using Approvals.Domain.Holds;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Routing;
+using Approvals.Facts.Notices;
 
 namespace Approvals.Application.Creation;
 
@@ -32,6 +33,10 @@ public sealed record CreatePreview(ApprovalStatus Status, Cause? Cause, string? 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Hold? Hold { get; init; }
 
+    /// <summary>For the text about <see cref="Hold"/> on a page.</summary>
+    [JsonIgnore]
+    public HoldLimits? HoldLimits { get; init; }
+
     /// <summary>The preview of a new approval.</summary>
     public static CreatePreview Of(Approval created)
     {
@@ -39,6 +44,7 @@ public sealed record CreatePreview(ApprovalStatus Status, Cause? Cause, string? 
         return new(ApprovalView.StatusOf(created), decision?.Cause, decision?.Reason, created.Request.Stages, created.Request.Policy)
         {
             Hold = created.HoldAt(created.CreatedAt),
+            HoldLimits = HoldLimits.Of(created, created.CreatedAt),
             Routing = StageRoutingView.Of(created),
             SkippedStages = SkippedStageView.Of(created),
             Unchecked = UncheckedRule.ReasonsOf(created.Request),

@@ -62,8 +62,9 @@ public sealed class IdempotentRetries(IJournal journal, IApprovalReader reader, 
         // Such a decision cannot be collected, so the key is released here.
         if (command.UntilCollected)
             await collected.CollectAsync(decided.Id, ICollectedDecisions.Lapsed, cancellationToken);
-        // An erasure has the code of a revocation, so that no client asks again automatically.
-        return new CommandResult(null, decided.Erased ? refusal with { Code = RefusalCode.Revoked } : refusal, Changed: false);
+        // Every lapse other than expiry has the code of a revocation, so that no client asks again automatically.
+        var code = refusal.Code == RefusalCode.Expired ? RefusalCode.Expired : RefusalCode.Revoked;
+        return new CommandResult(null, refusal with { Code = code }, Changed: false);
     }
 
     /// <returns>The key to continue with if the caller's key has found the request of another workload; otherwise null.</returns>

@@ -12,6 +12,7 @@ using Approvals.Domain;
 using Approvals.Domain.Holds;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Starting;
 using Approvals.Facts.Notices;
 
 namespace Approvals.Application.Freezes;
@@ -96,14 +97,21 @@ public sealed class FreezeService(
         foreach (var freeze in hotfix.Freezes?.Covering(hotfix, clock.RequireNow()) ?? [])
         {
             var lifted = await ready.ReleasedByAsync(freeze.Id, MaxPreviewItems, cancellationToken);
-            overtaken.AddRange(lifted.Items.Where(item => Overtakes(hotfix, item)));
+            overtaken.AddRange(lifted.Items.Where(item => CanUndo(item, hotfix)));
         }
 
         return overtaken;
     }
 
+    /// <summary>True if the held request can start after the hotfix, although it is older.</summary>
+    public static bool CanUndo(Approval held, Approval hotfix) => Overtakes(hotfix, held) && !AreOrdered(hotfix, held);
+
     private static bool Overtakes(Approval hotfix, Approval held) =>
         hotfix.CreatedAt > held.CreatedAt && hotfix.Request.Policy?.Name == held.Request.Policy?.Name;
+
+    /// <summary>The hotfix's start will stop the older request.</summary>
+    private static bool AreOrdered(Approval hotfix, Approval held) =>
+        GroupKey.Of(hotfix.Request) is { } key && key == GroupKey.Of(held.Request);
 
     private static IEnumerable<RequestNotice> NoticesOfLift(Approval item, IReadOnlyList<Approval> hotfixes)
     {

@@ -27,7 +27,7 @@ public sealed record JournalEntry
     /// <summary>The state after the events. For a check, the state that the entity has in memory.</summary>
     public required Approval After { get; init; }
 
-    /// <summary>The new rows of the journal. Empty for a check, and for a <see cref="Start"/> that has no event.</summary>
+    /// <summary>The new rows of the journal. Empty for a check, and if a <see cref="Start"/> or <see cref="Group"/> has no event.</summary>
     public IReadOnlyList<JournalRow> Rows { get; init; } = [];
 
     /// <summary>The entry is rejected while the database's clock is before this time.</summary>
@@ -59,6 +59,9 @@ public sealed record JournalEntry
 
     /// <summary>The entry is rejected if another run has claimed the approval, or if an incomplete restore has expired it.</summary>
     public RunStart? Start { get; init; }
+
+    /// <summary>The concurrency group to store. The entry is rejected unless the stored group has the same revision.</summary>
+    public StartGroup? Group { get; init; }
 
     /// <summary>True if the request becomes ready, stops being ready, or waits for a different hold.</summary>
     public bool ChangesReadiness { get; init; }
@@ -96,7 +99,7 @@ public sealed record JournalEntry
     };
 
     /// <summary>True if the entry writes nothing.</summary>
-    public bool IsCheck => Rows.Count == 0 && Start is null;
+    public bool IsCheck => Rows.Count == 0 && Start is null && Group is null;
 
     /// <summary>Why the database rejected the entry, if its clock showed this time.</summary>
     public Rejection RejectionAt(DateTimeOffset databaseTime) =>

@@ -37,6 +37,7 @@ public static class JournalEntryFactory
             NotAfter = Earlier(results.Min(result => result.NotAfter), validUntil),
             FreezeChanges = FreezeChangesOf(results),
             Start = StartOf(results),
+            Group = GroupOf(results),
             ChangesReadiness = before?.Ready != after.Ready,
             Inbox = rows.Count == 0 ? InboxChanges.None : InboxRow.Changes(before, after),
             Votes = VoteRow.Of(events),
@@ -54,6 +55,10 @@ public static class JournalEntryFactory
     /// <summary>Any later start in the same commit is a repeat by the same run.</summary>
     private static RunStart? StartOf(IReadOnlyList<DecisionResult> results) =>
         results is [var only] ? only.Start : results.Select(result => result.Start).FirstOrDefault(start => start is not null);
+
+    /// <summary>Each command continues with the group that the previous one left.</summary>
+    private static StartGroup? GroupOf(IReadOnlyList<DecisionResult> results) =>
+        results is [var only] ? only.Group : results.Select(result => result.Group).LastOrDefault(group => group is not null);
 
     private static DateTimeOffset? Earlier(DateTimeOffset? one, DateTimeOffset? other) => one is null || other < one ? other : one;
 

@@ -3,7 +3,7 @@ namespace Approvals.Application.Journal;
 /// <summary>Why the database rejected an entry. The entity reads the state again and decides again, except that a create with an old <see cref="Judgement"/> is refused.</summary>
 public enum Rejection
 {
-    /// <summary>The approval, its claim or the freezes have changed; or, for a create, the approval exists already.</summary>
+    /// <summary>The approval, its claim, its group or the freezes have changed; or, for a create, the approval exists already.</summary>
     Version,
 
     /// <summary>The database's clock is outside the bounds of the entry. The version may have changed too.</summary>

@@ -48,7 +48,11 @@ public sealed class AdmissionService(
 
         if (TermsWithFacts(draft, caller, policies) is { } terms)
             starters = starters with { Facts = await facts.FindAsync(terms, starters, cancellationToken).ConfigureAwait(false) };
-        return Admission.Of(draft, starters with { Requester = caller }, policies, effective, options.IsPolicyRequired);
+        var admission = Admission.Of(draft, starters with { Requester = caller }, policies, effective, options.IsPolicyRequired);
+        if (admission.Request?.WindowEnd is null)
+            return admission;
+        var isBesideOlderNode = await older.WasOneRunningAsync(NewFeature.Order, cancellationToken).ConfigureAwait(false);
+        return isBesideOlderNode ? admission.WithoutWindow() : admission;
     }
 
     /// <returns>Null if the conditions that decide the request use no facts.</returns>

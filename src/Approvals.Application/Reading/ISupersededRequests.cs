@@ -10,7 +10,7 @@ public interface ISupersededRequests
 
     /// <summary>
     /// The older requests that are pending. The approval itself is among the results if a newer one exists: that one may have been committed first, and has not
-    /// found this one then. During a freeze, the results also include older approvals that await their collection.
+    /// found this one then.
     /// </summary>
     /// <param name="approval">A new approval with a concurrency.</param>
     /// <exception cref="Journal.JournalUnavailableException">The database did not answer.</exception>

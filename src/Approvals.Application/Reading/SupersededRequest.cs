@@ -1,4 +1,4 @@
 namespace Approvals.Application.Reading;
 
 /// <param name="By">The newer approval.</param>
-public sealed record SupersededRequest(Guid Id, Guid By, bool AwaitsCollection = false);
+public sealed record SupersededRequest(Guid Id, Guid By);

@@ -35,7 +35,7 @@ public sealed class ActionStarter(IApprovalGateway gateway, IApprovalReader read
     /// <summary>Starts an approved action, or collects a rejection or cancellation, so that its idempotency key becomes free.</summary>
     public async Task<CommandResult> CollectAsync(Guid id, ApprovalCommand.Start command, CancellationToken cancellationToken)
     {
-        var result = await StartAsync(id, command, cancellationToken);
+        var result = await StartAsync(id, command with { IsCollection = true }, cancellationToken);
         if (result.Approval is Approval.Decided { Decision.Outcome: not Outcome.Approved } refused && refused.IsRequester(command.Caller))
         {
             var isFirst = await collected.CollectAsync(id, command.Run, cancellationToken);

@@ -2,7 +2,6 @@ using Approvals.Application.Holds;
 using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Holds;
-using Approvals.Domain.Principals;
 using Approvals.Domain.Starting;
 
 namespace Approvals.Application.Starting;
@@ -16,10 +15,10 @@ public sealed class StartCheck(DatabaseClock clock, FreezeCache cache)
         return StartRules.Judge(approval, freezes, now);
     }
 
-    public StartVerdict Judge(Approval approval, Caller caller, string run)
+    public StartVerdict Judge(Approval approval, ApprovalCommand.Start command)
     {
         var (freezes, now) = CircumstancesOf(approval);
-        return StartRules.Judge(approval, freezes, now, caller, run);
+        return StartRules.Judge(approval, freezes, now, command);
     }
 
     /// <summary>The approval for a program that may act on it.</summary>

@@ -173,7 +173,7 @@ internal sealed class DeliverySender : ReceiveActor
         message.Approval is Approval.Decided { IsUnused: true, Freezes: { } freezes } approval
         && StartRules.Judge(approval, freezes, message.Now) is StartVerdict.Wait;
 
-    /// <summary>A program acts on an approval, so its message needs the freezes from the database. The cache is enough for text.</summary>
+    /// <summary>A program acts on an approval, so its message needs the stored freezes and group. The cache is enough for text.</summary>
     private async Task<OutgoingMessage> WithFreezesAsync(OutgoingMessage message, CancellationToken cancellationToken)
     {
         if (services.Freezes is not { } cache)
@@ -181,9 +181,10 @@ internal sealed class DeliverySender : ReceiveActor
 
         var startsAction = !channel.IsForPeople && message.Approval is Approval.Decided { Decision.Outcome: Outcome.Approved };
         var freezes = startsAction ? await cache.ReadAsync(cancellationToken) : cache.Current;
+        var group = startsAction && services.Groups is { } groups ? await groups.FindAsync(message.Approval, cancellationToken) : null;
         return message with
         {
-            Approval = message.Approval.Under(freezes),
+            Approval = message.Approval.Under(freezes) with { Group = group },
             Now = services.Clock.Now,
             Digest = [.. message.Digest.Select(item => item with { Approval = item.Approval.Under(freezes) })],
         };

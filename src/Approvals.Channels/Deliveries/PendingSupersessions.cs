@@ -24,9 +24,9 @@ public sealed class PendingSupersessions(ISupersededRequests superseded, IApprov
         while (true)
         {
             var found = await superseded.FindAsync(message.Approval, cancellationToken);
-            await Task.WhenAll(found.Select(request => gateway.AskAsync(
-                request.Id, new ApprovalCommand.Supersede(request.By) { AwaitsCollection = request.AwaitsCollection }, cancellationToken)));
-            if (found.Count(request => !request.AwaitsCollection) < ISupersededRequests.Limit)
+            await Task.WhenAll(
+                found.Select(request => gateway.AskAsync(request.Id, new ApprovalCommand.Supersede(request.By), cancellationToken)));
+            if (found.Count < ISupersededRequests.Limit)
                 return message.Approval is Approval.Pending && found.Any(request => request.Id == message.ApprovalId);
         }
     }

@@ -6,6 +6,7 @@ using Approvals.Application.Deliveries;
 using Approvals.Application.Holds;
 using Approvals.Application.People;
 using Approvals.Application.Preferences;
+using Approvals.Application.Reading;
 using Approvals.Application.Review;
 using Approvals.Application.Silence;
 using Approvals.Application.Timers;
@@ -55,6 +56,8 @@ internal sealed record PoolServices
 
     public FreezeCache? Freezes { get; init; }
 
+    public IStartGroups? Groups { get; init; }
+
     public DeadlineForecasts? Forecasts { get; init; }
 
     /// <summary>The outcome of a delivery that is obsolete, cannot be sent, or has crashed a node too often; null when it must be sent.</summary>
@@ -87,6 +90,7 @@ internal sealed record PoolServices
             provider.GetRequiredService<IAnnouncementStore>(), provider.GetService<PublicLinks>() ?? new(null)),
         RequestNotices = provider.GetRequiredService<RequestNoticeReader>(),
         Freezes = provider.GetRequiredService<FreezeCache>(),
+        Groups = provider.GetRequiredService<IStartGroups>(),
         Forecasts = provider.GetService<DeadlineForecasts>(),
         TimeLimits = TimeLimits.From(provider),
     };

@@ -113,16 +113,17 @@ public static class ChainVerifier
     }
 
     /// <summary>
-    /// No event records a restore, the current freezes, or a start beside version 0.5.0. That version also drops the reason codes when it
-    /// changes a request.
+    /// No event records a restore, the current freezes, the group, or a start beside version 0.5.0. That version also drops the reason
+    /// codes when it changes a request.
     /// </summary>
     private static Approval WithoutUnrecordedFacts(Approval approval)
     {
         if (approval is not Approval.Decided decided)
-            return approval with { Freezes = null };
+            return approval with { Freezes = null, Group = null };
         return decided with
         {
             Freezes = null,
+            Group = null,
             CollectedAt = null,
             RestoredAt = null,
             Decision = decided.Decision with { ReasonCode = null },

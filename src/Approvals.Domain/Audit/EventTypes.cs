@@ -31,6 +31,7 @@ public static class EventTypes
         ("reopened", typeof(ApprovalEvent.Reopened), DomainJson.Compact.Reopened),
         ("exempted", typeof(ApprovalEvent.Exempted), DomainJson.Compact.Exempted),
         ("started", typeof(ApprovalEvent.Started), DomainJson.Compact.Started),
+        ("run-released", typeof(ApprovalEvent.RunReleased), DomainJson.Compact.RunReleased),
     ];
 
     private static readonly Dictionary<Type, string> NamesByType = All.ToDictionary(entry => entry.Type, entry => entry.Name);

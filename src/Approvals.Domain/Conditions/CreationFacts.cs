@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Approvals.Domain.Json;
 using Approvals.Domain.Principals;
 
@@ -19,6 +20,14 @@ public sealed record CreationFacts(DateTimeOffset? At, InitiatorFacts? Initiator
     /// The offset of <see cref="TimeZone"/>; null if the server lacks that zone. It is recorded, so that all nodes get the same result.
     /// </summary>
     public int? UtcOffsetMinutes { get; init; }
+
+    /// <summary>The request's start time, if it is later than <see cref="At"/>. The facts about the time then describe it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? Start { get; init; }
+
+    /// <summary>The offset of <see cref="TimeZone"/> at <see cref="Start"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? StartUtcOffsetMinutes { get; init; }
 
     /// <summary>The facts of a past request. Membership is known only for the groups that its own conditions asked about.</summary>
     public static CreationFacts RecordedIn(Approval past)
@@ -42,7 +51,7 @@ public sealed record CreationFacts(DateTimeOffset? At, InitiatorFacts? Initiator
     }
 
     /// <returns>Null if the fact is unknown.</returns>
-    internal RawJson? ValueOf(string fact) => (fact, Local()) switch
+    internal RawJson? ValueOf(string fact) => (fact, LocalStart()) switch
     {
         (FactPointers.Hour, { } time) => new RawJson(time.Hour.ToString(CultureInfo.InvariantCulture)),
         (FactPointers.Weekday, { } time) => JsonOf(FactPointers.Weekdays[((int)time.DayOfWeek + 6) % 7]),
@@ -57,7 +66,7 @@ public sealed record CreationFacts(DateTimeOffset? At, InitiatorFacts? Initiator
     /// <returns>Null if the time is unknown.</returns>
     internal RawJson? Resolve(RelativeTime relative, JsonElement? compared)
     {
-        if (Local() is not { } start || relative.From(start) is not { } time)
+        if (Local(At, UtcOffsetMinutes) is not { } start || relative.From(start) is not { } time)
             return null;
         var isDate = compared is { ValueKind: JsonValueKind.String } text && CalendarDate.Parse(text.GetString()) is not null;
         return JsonOf(isDate ? CalendarDate.Of(time) : UtcJsonConverter.Text(time));
@@ -65,9 +74,11 @@ public sealed record CreationFacts(DateTimeOffset? At, InitiatorFacts? Initiator
 
     private static RawJson JsonOf(string text) => new(JsonSerializer.Serialize(text, DomainJson.Compact.String));
 
-    private DateTimeOffset? Local()
+    private DateTimeOffset? LocalStart() => Start is null ? Local(At, UtcOffsetMinutes) : Local(Start, StartUtcOffsetMinutes);
+
+    private DateTimeOffset? Local(DateTimeOffset? time, int? offsetOfZone)
     {
-        var offset = TimeZone is null ? 0 : UtcOffsetMinutes;
-        return offset is { } minutes ? At?.ToOffset(TimeSpan.FromMinutes(minutes)) : null;
+        var offset = TimeZone is null ? 0 : offsetOfZone;
+        return offset is { } minutes ? time?.ToOffset(TimeSpan.FromMinutes(minutes)) : null;
     }
 }

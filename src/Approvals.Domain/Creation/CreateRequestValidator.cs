@@ -42,7 +42,7 @@ public static class CreateRequestValidator
             request = request with { Allowance = null };
         // A request with a start time needs votes, and those votes are for that time only.
         if (request.NotBefore is not null)
-            request = request with { Allowance = null };
+            request = request with { Allowance = null, WindowEnd = errors.Any ? null : WindowEndOf(request) };
         request = request with
         {
             OtherStarters = starters is null ? request.AlsoStartedBy : starters.OtherNamesIn(request),
@@ -105,6 +105,14 @@ public static class CreateRequestValidator
             Highlights = draft.Highlights is { Count: > 0 } highlights ? HighlightSpecReader.Read(errors, highlights) : null,
             Link = draft.Link,
         };
+    }
+
+    /// <summary>A start time at the end of the calendar has no window. It is refused later, when the current time is known.</summary>
+    private static DateTimeOffset? WindowEndOf(ApprovalRequest request)
+    {
+        if (request is not { NotBefore: { } start, ValidForMs: { } validity })
+            return null;
+        return (DateTimeOffset.MaxValue - start).TotalMilliseconds > validity ? start.AddMilliseconds(validity) : null;
     }
 
     private static List<Principal>? AlsoStartedBy(ValidationErrors errors, CreateApprovalRequest draft)

@@ -56,6 +56,8 @@ internal static class CreateRules
         if (automatic is null && request.Stages.Count == 0)
             return GuardResult.Refused(Refusal.Undecidable(request));
         DateTimeOffset? deadline = request.FirstDeadlineMs is { } timeout ? context.Now.AddMilliseconds(timeout) : null;
+        if (request.WindowEnd < (deadline ?? DateTimeOffset.MaxValue))
+            deadline = request.WindowEnd;
         var requested = new ApprovalEvent.Requested(context.Id, request, deadline, evaluation)
         {
             IsHiddenFromListedStarters = !request.AllowSelfApproval && request.OtherStarters?.Intersect(request.Listed()).Any() == true,
@@ -70,6 +72,12 @@ internal static class CreateRules
         if (automatic?.Outcome == Outcome.Rejected)
         {
             context.Raise(ApprovalEvent.Decided.Rejection(Cause.Auto, []) with { Reason = automatic.Reason });
+            return;
+        }
+
+        if (context.Pending.Request.WindowEnd is { } end && end <= context.Now)
+        {
+            context.Raise(ApprovalEvent.Decided.Rejection(Cause.Auto, []) with { Reason = HoldRules.WindowEnded(end) });
             return;
         }
 

@@ -47,7 +47,8 @@ public static class HoldRules
     {
         var pending = context.Pending;
         var timeout = pending.Request.TimeoutIn(pending.Stage);
-        context.Raise(new ApprovalEvent.Reopened(timeout is null ? pending.WaitEnd : pending.DeadlineAfter(context.Now, timeout.Value)));
+        var deadline = timeout is null ? pending.LatestDeadline : pending.DeadlineAfter(context.Now, timeout.Value);
+        context.Raise(new ApprovalEvent.Reopened(deadline));
     }
 
     internal static GuardResult ReturnToApprovers(DecisionContext context, ApprovalCommand.ReturnToApprovers command)
@@ -66,12 +67,15 @@ public static class HoldRules
         return hold?.Until >= end ? $"The request cannot wait until its hold ends. {hold.Describe()}" : null;
     }
 
+    /// <summary>The reason for rejecting a request whose start window is over.</summary>
+    internal static string WindowEnded(DateTimeOffset end) => $"The start window ended at {end:yyyy-MM-ddTHH:mm:ssZ}.";
+
     private static bool HasRecordedHoldEnded(Approval approval, FreezeSet freezes, DateTimeOffset now) => approval.Ready!.Freeze is { } id
         ? freezes.Covering(approval, now).All(freeze => freeze.Id != id)
         : approval.Request.NotBefore <= now;
 
-    /// <summary>Votes must not stay usable for longer than the approval would have.</summary>
-    private static DateTimeOffset? DeadlineWhileReady(Approval approval, DateTimeOffset now)
+    /// <summary>The deadline of a request that becomes ready now. Votes must not stay usable for longer than the approval would.</summary>
+    public static DateTimeOffset? DeadlineWhileReady(Approval approval, DateTimeOffset now)
     {
         var start = approval.Request.NotBefore > now ? approval.Request.NotBefore.Value : now;
         return approval.Request.ValidForMs is { } validity ? approval.DeadlineAfter(start, validity) : approval.WaitEnd;

@@ -57,6 +57,9 @@ public sealed record Admission
     public static NamedPolicy? PolicyFor(CreateApprovalRequest draft, Caller caller, PolicySet policies) =>
         draft.Policy is null ? policies.DefaultFor(caller) : policies.For(caller).FirstOrDefault(policy => policy.Name == draft.Policy);
 
+    /// <summary>For a request beside version 0.5.0, which would not enforce the end of a start window.</summary>
+    public Admission WithoutWindow() => this with { Request = Request is null ? null : Request with { WindowEnd = null } };
+
     private static Admission Judge(CreateApprovalRequest draft, Caller caller, PolicySet policies, RequestDefaults defaults, bool isPolicyRequired, Starters starters)
     {
         var policy = PolicyFor(draft, caller, policies);
@@ -112,7 +115,8 @@ public sealed record Admission
         if (errors.Any)
             return new Admission { Errors = errors.ToErrors() };
         var counted = policy.Document.ExcludeOwner == true ? starters.WithOwnerExcluded() : starters;
-        var facts = policy.UsesFacts ? PolicyTimeZone.Apply(policy.Document, starters.Facts ?? CreationFacts.Unknown) : null;
+        var start = Instants.Read(new ValidationErrors(), "notBefore", draft.NotBefore);
+        var facts = policy.UsesFacts ? PolicyTimeZone.Apply(policy.Document, starters.Facts ?? CreationFacts.Unknown, start) : null;
         var (request, faults) = CreateRequestValidator.Validate(
             PolicyTerms.Apply(policy.Document, draft), caller.Name, defaults, policy.Reference,
             hasOwnHighlights: policy.Document.Highlights is null, counted with { Facts = facts });
@@ -125,10 +129,14 @@ public sealed record Admission
             return Refuse(
                 caller,
                 $"The request conflicts with policy {policy.Name}. Remove the fields that the policy sets.",
-                differences.ToDictionary(field => field, _ => new[] { $"This field is set by policy {policy.Name}." }, StringComparer.Ordinal));
+                differences.ToDictionary(field => field, field => new[] { ConflictOf(field, policy) }, StringComparer.Ordinal));
         }
 
-        request = PolicyTerms.Restrict(policy.Document, request) with { ExcludesResetAccounts = policy.RestrictsOverrides };
+        request = PolicyTerms.Restrict(policy.Document, request) with
+        {
+            ExcludesResetAccounts = policy.RestrictsOverrides,
+            HasOwnValidity = PolicyTerms.ShortensValidity(policy.Document, draft),
+        };
         if (policy.Document.Form is not null)
             request = request with { Form = FormFormats.Of(policy.FormFields()) };
         if (policy.Document.RequireInitiator == true
@@ -140,6 +148,10 @@ public sealed record Admission
 
         return Accept(WithVetoChannels(request, policy, defaults), caller);
     }
+
+    private static string ConflictOf(string field, NamedPolicy policy) => field == "validForMs"
+        ? $"Policy {policy.Name} allows at most {policy.Document.ValidForMs} ms."
+        : $"This field is set by policy {policy.Name}.";
 
     private static Admission Accept(ApprovalRequest request, Caller caller)
     {

@@ -63,6 +63,10 @@ public sealed record PolicyDocument : RequestTerms
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public long? MaxSignInAgeMs { get; init; }
 
+    /// <summary>If true, all requests with the same <c>concurrency</c> start in one order, whoever made them and in whichever workflow.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? ShareConcurrency { get; init; }
+
     /// <summary>The fields of the page for new requests. Their values become the context.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<InputSpec?>? Form { get; init; }

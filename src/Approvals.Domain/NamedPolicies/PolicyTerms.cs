@@ -33,7 +33,7 @@ internal static class PolicyTerms
         AutoApprove = terms.AutoApprove,
         AutoReject = terms.AutoReject,
         Inputs = terms.Inputs,
-        ValidForMs = terms.ValidForMs,
+        ValidForMs = ShortensValidity(terms, request) ? request.ValidForMs : terms.ValidForMs,
         Allowance = terms.Allowance,
         Highlights = terms.Highlights ?? request.Highlights,
         RemindBeforeMs = terms.RemindBeforeMs ?? request.RemindBeforeMs,
@@ -41,6 +41,10 @@ internal static class PolicyTerms
         NotifyChannels = terms.NotifyChannels ?? request.NotifyChannels,
         Callback = terms.Callback ?? request.Callback,
     };
+
+    /// <summary>A requester may always give up validity.</summary>
+    public static bool ShortensValidity(RequestTerms terms, CreateApprovalRequest request) =>
+        request.ValidForMs is { } own && (terms.ValidForMs is null || own < terms.ValidForMs);
 
     /// <summary>The fields of a request that ask for something else than the policy sets.</summary>
     /// <param name="errors">Gets the errors of fields that cannot be read.</param>
@@ -68,7 +72,7 @@ internal static class PolicyTerms
         Add("autoApprove", sent.AutoApprove is { } condition && TextOf(condition) != TextOf(held.AutoApprove));
         Add("autoReject", sent.AutoReject is not null && (sent.AutoReject.Count != (held.AutoReject?.Count ?? 0) || TextOf(ConditionSpecReader.AutoReject(sent)) != TextOf(held.AutoReject)));
         Add("inputs", sent.Inputs is not null && TextOf(InputSpecReader.Read(errors, sent.Inputs)) != TextOf(held.Inputs));
-        Add("validForMs", sent.ValidForMs is { } valid && valid != held.ValidForMs);
+        Add("validForMs", sent.ValidForMs > held.ValidForMs);
         Add("allowance", sent.Allowance is not null && AllowanceSpecReader.Read(errors, sent.Allowance)?.IsSameAs(held.Allowance) == false);
         Add("remindBeforeMs", policy.RemindBeforeMs is not null && sent.RemindBeforeMs is not null && !sent.RemindBeforeMs.ToHashSet().SetEquals(policy.RemindBeforeMs));
         Add("highlights", policy.Highlights is not null && sent.Highlights is not null && !HighlightSpecReader.Read(errors, sent.Highlights).SequenceEqual(held.Highlights ?? []));
@@ -88,8 +92,12 @@ internal static class PolicyTerms
     }
 
     /// <summary>Adds the restrictions that only a policy can set.</summary>
-    public static ApprovalRequest Restrict(PolicyDocument policy, ApprovalRequest request) =>
-        request with { ForbidsOverride = policy.AllowOverride == false, MaxSignInAgeMs = policy.MaxSignInAgeMs };
+    public static ApprovalRequest Restrict(PolicyDocument policy, ApprovalRequest request) => request with
+    {
+        ForbidsOverride = policy.AllowOverride == false,
+        MaxSignInAgeMs = policy.MaxSignInAgeMs,
+        SharesConcurrency = policy.ShareConcurrency == true && request.Concurrency is not null,
+    };
 
     /// <summary>The fields that differ between two requests, among those that affect the decision but not the route.</summary>
     public static IEnumerable<string> ChangedTerms(ApprovalRequest before, ApprovalRequest after)

@@ -7,6 +7,8 @@ namespace Approvals.Domain.NamedPolicies;
 /// <summary>Validates and applies the time zone in which a policy's conditions read the time.</summary>
 internal static class PolicyTimeZone
 {
+    private const double LongestDelayInDays = 400;
+
     public static void Check(ValidationErrors errors, PolicyDocument policy)
     {
         if (policy.TimeZone is null)
@@ -15,9 +17,19 @@ internal static class PolicyTimeZone
             errors.Add("timeZone", LocalTime.Zones.Count > 1 ? error : "The server has no time zone data. Install tzdata, or use UTC.");
     }
 
-    public static CreationFacts Apply(PolicyDocument policy, CreationFacts facts)
+    /// <param name="start">The request's start time; null if it has none.</param>
+    public static CreationFacts Apply(PolicyDocument policy, CreationFacts facts, DateTimeOffset? start)
     {
-        var offset = facts.At is { } at ? LocalTime.Zone(policy.TimeZone)?.GetUtcOffset(at) : null;
-        return facts with { TimeZone = policy.TimeZone, UtcOffsetMinutes = (int?)offset?.TotalMinutes };
+        // A start time that is further ahead is refused later.
+        var laterStart = start - facts.At is { Ticks: > 0, TotalDays: < LongestDelayInDays } ? start : null;
+        return facts with
+        {
+            TimeZone = policy.TimeZone,
+            UtcOffsetMinutes = OffsetAt(facts.At),
+            Start = laterStart,
+            StartUtcOffsetMinutes = OffsetAt(laterStart),
+        };
+
+        int? OffsetAt(DateTimeOffset? time) => time is { } at ? (int?)LocalTime.Zone(policy.TimeZone)?.GetUtcOffset(at).TotalMinutes : null;
     }
 }

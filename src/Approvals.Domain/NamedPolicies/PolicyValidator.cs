@@ -78,6 +78,7 @@ public static class PolicyValidator
                 EnforceForm = TrueOrOmitted(draft.EnforceForm),
                 AllowOverride = draft.AllowOverride == false ? false : null,
                 ExcludeOwner = TrueOrOmitted(draft.ExcludeOwner),
+                ShareConcurrency = TrueOrOmitted(draft.ShareConcurrency),
                 Stages = draft.Stages?.Select(stage => Stored(stage!)).ToList(),
                 Escalation = draft.Escalation?.Select(level => level! with { To = Folded(level.To) }).ToList(),
                 TimeoutMs = request.TimeoutMs is { } timeout ? TimeoutSpec.After(timeout) : TimeoutSpec.Never,

@@ -23,6 +23,7 @@ public static class PolicyWeakening
         "allowSelfApproval" => after.AllowSelfApproval != true,
         "allowOverride" => before.AllowOverride != false,
         "excludeOwner" => before.ExcludeOwner != true,
+        "shareConcurrency" => before.ShareConcurrency != true,
         "maxSignInAgeMs" => (after.MaxSignInAgeMs ?? long.MaxValue) <= (before.MaxSignInAgeMs ?? long.MaxValue),
         "requireComment" => before.RequireComment != true,
         "requireInitiator" => before.RequireInitiator != true,

@@ -51,6 +51,7 @@ public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset Crea
             Context = original.Context,
             WorkflowId = original.WorkflowId,
             NotBefore = original.NotBefore?.ToString("O", CultureInfo.InvariantCulture),
+            ValidForMs = original.HasOwnValidity ? original.ValidForMs : null,
             Initiator = original.Initiator?.Text,
             AlsoStartedBy = original.AlsoStartedBy?.Select(name => name.Text).ToList(),
         };
@@ -58,7 +59,7 @@ public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset Crea
         {
             VerifiedInitiator = original.Workload?.HasVerifiedInitiator == true ? original.Initiator : null,
             Matches = original.StarterMatches,
-            Facts = PolicyTimeZone.Apply(draft, CreationFacts.RecordedIn(past)),
+            Facts = PolicyTimeZone.Apply(draft, CreationFacts.RecordedIn(past), original.NotBefore),
             Approvers = draft.UsesAlternatives() ? KnownApprovers.RecordedIn(original) : null,
         };
         var (request, errors) = CreateRequestValidator.Validate(

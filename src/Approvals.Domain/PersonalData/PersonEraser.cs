@@ -83,6 +83,7 @@ public static class PersonEraser
         TimeoutMs = request.TimeoutMs,
         WaitsForMs = request.WaitsForMs,
         NotBefore = request.NotBefore,
+        WindowEnd = request.WindowEnd,
         TimeoutAction = request.TimeoutAction,
         Escalation = request.Escalation,
         RemindBeforeMs = request.RemindBeforeMs,

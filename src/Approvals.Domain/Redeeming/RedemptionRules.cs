@@ -20,7 +20,15 @@ internal static class RedemptionRules
         ?? CauseAllowed((Approval.Decided)context.Approval!, command)
         ?? NoVoteAfterReset(context.Approval!, command)
         ?? RedeemedBefore(context, command)
-        ?? context.Accept(command, command.Caller, new ApprovalEvent.Redeemed(RedemptionOf((Approval.Decided)context.Approval!, command, context.Now)));
+        ?? Record(context, command);
+
+    /// <summary>A token lets the action run, so older requests of the group must not start afterward.</summary>
+    private static GuardResult Record(DecisionContext context, ApprovalCommand.Redeem command)
+    {
+        var approval = (Approval.Decided)context.Approval!;
+        OrderRules.RecordStart(context, approval.CollectedBy ?? approval.Id.ToString(), holds: false);
+        return context.Accept(command, command.Caller, new ApprovalEvent.Redeemed(RedemptionOf(approval, command, context.Now)));
+    }
 
     private static GuardResult? OnlyRequester(DecisionContext context, ApprovalCommand.Redeem command) => context.Approval!.IsRequester(command.Caller)
         ? null
@@ -37,10 +45,12 @@ internal static class RedemptionRules
     private static GuardResult? KeyReused(DecisionContext context, ApprovalCommand.Redeem command) =>
         Guard.Replay(context, command) is { Refusal: not null } refused ? refused : null;
 
-    private static GuardResult? MayStart(DecisionContext context) =>
-        StartRules.Judge(context.Approval!, context.RequireFreezes(), context.Now).Refusal is { } refusal
-            ? GuardResult.Refused(refusal.WithRevocationAsExpiry())
-            : null;
+    private static GuardResult? MayStart(DecisionContext context)
+    {
+        var run = (context.Approval as Approval.Decided)?.CollectedBy;
+        var verdict = StartRules.JudgeForRun(context.Approval!, context.RequireFreezes(), context.Now, run);
+        return verdict.Refusal is { } refusal ? GuardResult.Refused(refusal.WithRevocationAsExpiry()) : null;
+    }
 
     /// <summary>A token from the last second of an approval would already have expired.</summary>
     private static GuardResult? NotInLastSecond(DecisionContext context) =>

@@ -1,12 +1,22 @@
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Starting;
 
 namespace Approvals.Domain.Reporting;
 
 /// <summary>The rules for reporting a result. A lapsed approval accepts one too, because the action may have started earlier.</summary>
 internal static class ResultRules
 {
-    public static GuardResult Report(DecisionContext context, ApprovalCommand.ReportResult command) =>
+    /// <summary>Every report of the requester shows that its run has ended, even if the result cannot be stored.</summary>
+    public static GuardResult Report(DecisionContext context, ApprovalCommand.ReportResult command)
+    {
+        var result = Record(context, command);
+        if (result.Refusal?.Code is null or RefusalCode.AlreadyReported or RefusalCode.Erased)
+            OrderRules.EndRun(context);
+        return result;
+    }
+
+    private static GuardResult Record(DecisionContext context, ApprovalCommand.ReportResult command) =>
         Guard.MustBeVisible(context, command.Caller)
         ?? Guard.Replay(context, command)
         ?? MustNotBeAdministration(context.Approval!)

@@ -80,13 +80,21 @@ public sealed record ApprovalRequest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public PolicyReference? Policy { get; init; }
 
-    /// <summary>A newer request of the same requester, policy and workflow with this text replaces this one. Null: none does.</summary>
+    /// <summary>Names the group in which a newer request replaces this one, and in which runs start in order. Null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Concurrency { get; init; }
 
-    /// <summary>How long an approval counts, in milliseconds from the decision; null: for ever.</summary>
+    /// <summary>True if the runs of all requesters and workflows start in one order. The named policy sets this.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool SharesConcurrency { get; init; }
+
+    /// <summary>How long an approval is valid, in milliseconds from the decision; null for no limit.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public long? ValidForMs { get; init; }
+
+    /// <summary>True if the requester chose a shorter <see cref="ValidForMs"/> than the named policy sets.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasOwnValidity { get; init; }
 
     /// <summary>What the people who approve may allow for later requests like this one. Null: nothing.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -146,6 +154,13 @@ public sealed record ApprovalRequest
     /// <summary>The start time, until which the request is held. Only votes or an override approve such a request.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? NotBefore { get; init; }
+
+    /// <summary>
+    /// The sum of <see cref="NotBefore"/> and <see cref="ValidForMs"/>, after which nothing is approved or started. Null if either is
+    /// missing, and for a request that was created by or beside version 0.5.0.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? WindowEnd { get; init; }
 
     /// <summary>What happens at the timeout.</summary>
     public TimeoutAction TimeoutAction { get; init; } = TimeoutAction.Reject;

@@ -13,15 +13,15 @@ internal static class RevocationRules
     public static GuardResult Revoke(DecisionContext context, ApprovalCommand.Revoke command) =>
         Guard.MustBeVisible(context, command.Caller)
         ?? Guard.Replay(context, command)
-        ?? MustBeInvolved(context, command.Caller)
+        ?? MustBeInvolved(context, command.Caller, NotInvolved)
         ?? (context.Approval is Approval.Decided { Revocation: not null } ? GuardResult.Done : null)
         ?? Guard.MustMatchVersion(context, command)
         ?? MustBeApproved(context)
         ?? Record(context, command);
 
-    private static GuardResult? MustBeInvolved(DecisionContext context, Caller caller) => context.Approval!.SpeaksFor(caller)
-        ? null
-        : Guard.MustBeStarterOrOperator(context, caller, NotInvolved);
+    /// <summary>Refuses a caller who may not revoke the approval.</summary>
+    public static GuardResult? MustBeInvolved(DecisionContext context, Caller caller, string detail) =>
+        context.Approval!.SpeaksFor(caller) ? null : Guard.MustBeStarterOrOperator(context, caller, detail);
 
     private static GuardResult? MustBeApproved(DecisionContext context) => context.Approval switch
     {

@@ -12,45 +12,40 @@ public static class StartRules
     private static readonly Refusal NotRequester =
         new(RefusalCode.Forbidden, "Only the requester can start the action or collect the decision.");
 
-    /// <summary>The only answer to "may the action start now?". An earlier use makes no difference.</summary>
+    /// <summary>
+    /// The only answer to "may the action start now?". An earlier use makes no difference, except that no newer request supersedes a
+    /// used approval, because the question may be about the run that has used it.
+    /// </summary>
     /// <param name="now">The database's time.</param>
-    public static StartVerdict Judge(Approval approval, FreezeSet freezes, DateTimeOffset now)
-    {
-        if (approval is not Approval.Decided decided)
-            return new StartVerdict.Wait(Refusal.NotDecided(approval.Under(freezes).HoldAt(now)));
+    public static StartVerdict Judge(Approval approval, FreezeSet freezes, DateTimeOffset now) =>
+        Judge(approval, freezes, now, approval is Approval.Decided ? approval.SupersededBy() : null);
 
-        var status = decided.EffectiveStatusAt(now);
-        if (decided.Erased)
-            return new StartVerdict.Stop(decided.Decision.Outcome == Outcome.Approved ? EffectiveStatus.Revoked : status, Refusal.Erased);
-        if (decided.Decision.Outcome != Outcome.Approved)
-            return new StartVerdict.Stop(status, Refusal.NotApproved(decided.Decision));
-        if (decided.Revocation is { } revocation)
-            return new StartVerdict.Stop(status, Refusal.Revoked(revocation));
-        if (status != EffectiveStatus.Approved)
-            return new StartVerdict.Stop(status, Refusal.Expired(decided));
-        if (freezes.StartHoldOf(decided, now) is { } hold)
-            return new StartVerdict.Wait(Refusal.Frozen(hold));
-        return Go;
-    }
-
-    /// <summary>The answer for one run of one caller. A caller who can never start does not wait.</summary>
-    public static StartVerdict Judge(Approval approval, FreezeSet freezes, DateTimeOffset now, Caller caller, string run)
+    /// <summary>The answer for a start or a collection by one run. A caller who can never start does not wait.</summary>
+    public static StartVerdict Judge(Approval approval, FreezeSet freezes, DateTimeOffset now, ApprovalCommand.Start command)
     {
-        var verdict = Judge(approval, freezes, now);
-        if (!approval.IsRequester(caller))
+        var isTaken = approval is Approval.Decided { CollectedBy: { } owner } && owner != command.Run;
+        var verdict = isTaken ? Judge(approval, freezes, now) : JudgeForRun(approval, freezes, now, command.Run);
+        if (!approval.IsRequester(command.Caller))
             return new StartVerdict.Stop(verdict.Status, NotRequester);
-
-        var isTaken = approval is Approval.Decided { CollectedBy: { } owner } && owner != run;
         if (isTaken && verdict is not StartVerdict.Stop)
             return new StartVerdict.Stop(verdict.Status, Refusal.AlreadyCollected);
+
+        var waitsForRuns = command is { IsCollection: false, IsBesideOlderNode: false };
+        if (verdict is StartVerdict.Go && waitsForRuns && approval.Group?.RunningBeside(command.Run) is { } running)
+            return new StartVerdict.Wait(Refusal.InProgress(approval.Id, running.Id));
         return verdict;
     }
+
+    /// <summary>The answer for something new that a run does under the approval. A newer start by another run stops it.</summary>
+    /// <param name="run">Null if the run is unknown.</param>
+    internal static StartVerdict JudgeForRun(Approval approval, FreezeSet freezes, DateTimeOffset now, string? run) =>
+        Judge(approval, freezes, now, approval.Group?.SuccessorOf(approval, run));
 
     internal static GuardResult Start(DecisionContext context, ApprovalCommand.Start command)
     {
         if (Guard.MustBeVisible(context, command.Caller) is { } hidden)
             return hidden;
-        var verdict = Judge(context.Approval!, context.RequireFreezes(), context.Now, command.Caller, command.Run);
+        var verdict = Judge(context.Approval!, context.RequireFreezes(), context.Now, command);
         if (verdict.Refusal is { } refusal)
             return GuardResult.Refused(refusal);
 
@@ -61,6 +56,34 @@ public static class StartRules
         if (isFirst && !command.IsBesideOlderNode)
             context.Accept(command, command.Caller, new ApprovalEvent.Started(command.ReportsResult));
         context.Claim(command.Run, isFirst);
+        if (!command.IsBesideOlderNode)
+            OrderRules.RecordStart(context, command.Run, holds: command.ReportsResult);
         return GuardResult.Done;
+    }
+
+    /// <param name="successor">The newer request that has started; null if there is none.</param>
+    private static StartVerdict Judge(Approval approval, FreezeSet freezes, DateTimeOffset now, Guid? successor)
+    {
+        if (approval is not Approval.Decided decided)
+        {
+            return successor is null
+                ? new StartVerdict.Wait(Refusal.NotDecided(approval.Under(freezes).HoldAt(now)))
+                : new StartVerdict.Stop(EffectiveStatus.Pending, Refusal.Superseded(successor.Value));
+        }
+
+        var status = decided.EffectiveStatusAt(now);
+        if (decided.Erased)
+            return new StartVerdict.Stop(decided.Decision.Outcome == Outcome.Approved ? EffectiveStatus.Revoked : status, Refusal.Erased);
+        if (decided.Decision.Outcome != Outcome.Approved)
+            return new StartVerdict.Stop(status, Refusal.NotApproved(decided.Decision));
+        if (decided.Revocation is { } revocation)
+            return new StartVerdict.Stop(status, Refusal.Revoked(revocation));
+        if (successor is { } newer)
+            return new StartVerdict.Stop(EffectiveStatus.Revoked, Refusal.Superseded(newer));
+        if (status != EffectiveStatus.Approved)
+            return new StartVerdict.Stop(status, Refusal.Expired(decided));
+        if (freezes.StartHoldOf(decided, now) is { } hold)
+            return new StartVerdict.Wait(Refusal.Frozen(hold));
+        return Go;
     }
 }

@@ -46,6 +46,8 @@ public static class ApprovalTimers
             return null;
         var marks = ReminderMarks(pending);
         var length = Math.Min(pending.Request.TimeoutIn(pending.Stage) ?? long.MaxValue, pending.Request.WaitsForMs ?? long.MaxValue);
+        if (pending.Request.WindowEnd - pending.CreatedAt is { } untilEnd)
+            length = Math.Min(length, (long)untilEnd.TotalMilliseconds);
         for (var i = pending.RemindersSent; i < marks.Count; i++)
         {
             // A reminder that would be due before the approval began, or before its deadline was moved, would only repeat the request for a vote.

@@ -71,14 +71,17 @@ internal static class TimerRules
     {
         var rejection = ApprovalEvent.Decided.Rejection(Cause.Timeout, []);
         var hold = context.Pending.Ready?.Hold ?? context.ConsultFreezes().HoldOf(context.Pending, context.Now);
+        var reason = context.Pending is { Request.WindowEnd: { } end } pending && end == pending.Deadline
+            ? HoldRules.WindowEnded(end)
+            : outcome?.Reason;
         var reasonOfHold = hold switch
         {
             { Ready: true } => $"The request timed out while it was on hold. {hold.Describe()}",
-            { Kind: HoldKind.Freeze } => $"{outcome?.Reason ?? "The request did not get its approvals in time."} {hold.Describe()}",
+            { Kind: HoldKind.Freeze } => $"{reason ?? "The request did not get its approvals in time."} {hold.Describe()}",
             _ => null,
         };
         if (reasonOfHold is null)
-            return rejection with { Reason = outcome?.Reason };
+            return rejection with { Reason = reason };
         return rejection with { Reason = reasonOfHold, ReasonCode = ReasonCode.Frozen };
     }
 

@@ -89,8 +89,13 @@ public sealed class RequestContent
 
     private static NamedValue Note(string name, string text) => new(name, text.ReplaceLineEndings(" "), null);
 
-    private static NamedValue[] StartTimeOf(ApprovalRequest request, TimeZoneInfo zone) =>
-        request.NotBefore is { } start ? [Note("Start time", LocalTime.Text(start, zone))] : [];
+    private static NamedValue[] StartTimeOf(ApprovalRequest request, TimeZoneInfo zone) => request switch
+    {
+        { NotBefore: { } start, WindowEnd: { } end } =>
+            [Note("Start window", $"{LocalTime.Text(start, zone)} to {LocalTime.Text(end, zone)}")],
+        { NotBefore: { } start } => [Note("Start time", LocalTime.Text(start, zone))],
+        _ => [],
+    };
 
     private ArtifactFact? PairedValueOf(BriefItem highlight, ApprovalRequest masked)
     {

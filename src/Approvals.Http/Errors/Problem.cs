@@ -28,6 +28,9 @@ public sealed record Problem(ErrorKind Kind, string Detail, IReadOnlyDictionary<
     /// <inheritdoc cref="ProblemDocument.AppliesItself"/>
     public bool AppliesItself { get; init; }
 
+    /// <inheritdoc cref="ProblemDocument.Running"/>
+    public Guid? Running { get; init; }
+
     public int Status => OtherStatus ?? Kind.Status;
 
     public Task ExecuteAsync(HttpContext httpContext)
@@ -59,6 +62,7 @@ public sealed record Problem(ErrorKind Kind, string Detail, IReadOnlyDictionary<
         Errors = Errors is { Count: > 0 } ? Errors : null,
         Approval = Approval is null ? null : httpContext.StartCheck().ViewOf(Approval),
         AppliesItself = AppliesItself ? true : null,
+        Running = Running,
     };
 
     private string DetailFor(HttpContext context) => ReferenceEquals(this, Problems.Unauthenticated)

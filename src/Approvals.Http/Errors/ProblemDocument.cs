@@ -26,4 +26,8 @@ public sealed record ProblemDocument
     /// <summary>True if the server applies the change as soon as it is approved. Otherwise omitted.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? AppliesItself { get; init; }
+
+    /// <summary>With <c>in-progress</c>, the ID of the request whose run holds the concurrency group. Otherwise omitted.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Guid? Running { get; init; }
 }

@@ -24,9 +24,10 @@ public static class Problems
         var problem = new Problem(KindOf(refusal.Code), refusal.Detail, refusal.Errors);
         return refusal.Code switch
         {
-            RefusalCode.AlreadyDecided or RefusalCode.IdempotencyKeyReused or RefusalCode.InputsConflict =>
+            RefusalCode.AlreadyDecided or RefusalCode.IdempotencyKeyReused or RefusalCode.InputsConflict or RefusalCode.Superseded =>
                 problem with { Approval = approval },
             RefusalCode.Frozen => problem with { Approval = approval, RetryAfter = 1 },
+            RefusalCode.InProgress => problem with { Approval = approval, RetryAfter = 1, Running = refusal.Running },
             _ => problem,
         };
     }
@@ -39,8 +40,9 @@ public static class Problems
         {
             RefusalCode.NotDecided => problem with { Kind = ErrorKind.StartAwaitsDecision, RetryAfter = 1 },
             RefusalCode.Frozen => problem with { Kind = ErrorKind.StartAwaitsLift, RetryAfter = 1 },
+            RefusalCode.InProgress => problem with { RetryAfter = 1, Running = refusal.Running },
             RefusalCode.Revoked => problem with { Kind = ErrorKind.StartRevoked },
-            RefusalCode.NotApproved or RefusalCode.AlreadyCollected or RefusalCode.Expired => problem,
+            RefusalCode.NotApproved or RefusalCode.AlreadyCollected or RefusalCode.Expired or RefusalCode.Superseded => problem,
             _ => problem with { Approval = null },
         };
     }
@@ -122,6 +124,8 @@ public static class Problems
         RefusalCode.InputsConflict => ErrorKind.InputsConflict,
         RefusalCode.AlreadyCollected => ErrorKind.AlreadyCollected,
         RefusalCode.Frozen => ErrorKind.Frozen,
+        RefusalCode.InProgress => ErrorKind.StartAwaitsRun,
+        RefusalCode.Superseded => ErrorKind.Superseded,
         RefusalCode.NotApproved => ErrorKind.NotApproved,
         RefusalCode.AlreadyRedeemed => ErrorKind.AlreadyRedeemed,
         RefusalCode.AlreadyReported => ErrorKind.AlreadyReported,

@@ -80,6 +80,12 @@ internal sealed class AccessCarryOver(PreviousDatabase previous, SqlDatabase res
             SELECT id, @p1, @p2 FROM approval_requests WHERE id = @p0 AND status <> 'pending'
             ON CONFLICT (approval_id) DO UPDATE SET collected_by = @p1, collected_at = @p2 WHERE collected_decisions.collected_by IS NULL
             """),
+        new("starts in concurrency groups", "start_groups", "key, revision, newest_at, is_held, state", "state IS NOT NULL",
+            """
+            INSERT INTO start_groups (key, revision, newest_at, is_held, state) VALUES (@p0, @p1, @p2, @p3, @p4)
+            ON CONFLICT (key) DO UPDATE SET revision = @p1, newest_at = @p2, is_held = @p3, state = @p4
+            WHERE start_groups.state IS NULL OR (start_groups.newest_at, start_groups.revision) < (@p2, @p1)
+            """),
         new("erasures under a legal hold", "held_erasures", "approval_id, person, reason", "true",
             """
             INSERT INTO held_erasures (approval_id, person, reason) SELECT id, @p1, @p2 FROM approval_requests WHERE id = @p0

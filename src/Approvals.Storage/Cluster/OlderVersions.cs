@@ -36,6 +36,7 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time, ILo
         [NewFeature.SignInAge] = new(database, time, log, since: 51),
         [NewFeature.Freezes] = new(database, time, log, since: 52),
         [NewFeature.Starts] = new(database, time, log, since: 53),
+        [NewFeature.Order] = new(database, time, log, since: 54),
     };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)

@@ -2,7 +2,10 @@ using System.Data.Common;
 using Approvals.Application.Holds;
 using Approvals.Domain;
 using Approvals.Domain.Reporting;
+using Approvals.Domain.Starting;
 using Approvals.Domain.Timers;
+using Approvals.Storage.Keys;
+using Approvals.Storage.Starting;
 
 namespace Approvals.Storage.Holds;
 
@@ -16,6 +19,7 @@ internal sealed class ReadyRequests(SqlDatabase database) : IReadyRequests
             var start = freezes.All.FirstOrDefault(open => open.Id == freeze)?.From ?? now;
             var items = new List<Approval>();
             var hotfixes = new List<Approval>();
+            var grouped = new List<Approval>();
             var total = 0;
             await foreach (var request in CandidatesAsync(connection, start, cancellationToken))
             {
@@ -25,12 +29,24 @@ internal sealed class ReadyRequests(SqlDatabase database) : IReadyRequests
                     continue;
                 if (!freezes.ReleasesOnLift(freeze, request, now))
                     continue;
+                if (GroupKey.MayApplyTo(request))
+                    grouped.Add(request);
+                else
+                    Add(request);
+            }
+
+            // The groups can only be read when the connection is free again.
+            var withGroups = await StartGroups.AttachAsync(connection, database.Dialect, grouped, cancellationToken);
+            foreach (var request in withGroups.Where(request => request.Group?.SuccessorOf(request, RunOf(request)) is null))
+                Add(request);
+            return new LiftedRequests(items, total, hotfixes);
+
+            void Add(Approval request)
+            {
                 total++;
                 if (items.Count < limit)
                     items.Add(request);
             }
-
-            return new LiftedRequests(items, total, hotfixes);
         },
         cancellationToken);
 
@@ -57,9 +73,13 @@ internal sealed class ReadyRequests(SqlDatabase database) : IReadyRequests
         approval.Exemptions.Any(exemption => exemption.Freezes.Contains(freeze))
         || (approval.Decision.Cause == Cause.Override && approval.Decision.At >= start);
 
+    private static string? RunOf(Approval request) => (request as Approval.Decided)?.CollectedBy;
+
     private static Approval? Read(DbDataReader row)
     {
         var approval = StateRow.TryRestore(row.GetGuid(0), row.GetString(1), row.GetString(2));
+        if (approval is Approval.Decided decided)
+            approval = decided with { CollectedBy = row.TextOrNull(4) };
         return approval is null ? null : RestoreSql.WithRestore(approval, row, 3);
     }
 
@@ -73,7 +93,10 @@ internal sealed class ReadyRequests(SqlDatabase database) : IReadyRequests
             .OfType<Approval>();
 
         IAsyncEnumerable<Approval?> FindAsync(string condition) => connection.StreamAsync(
-            $"SELECT r.id, r.request, r.state, {RestoreSql.AfterApproval} FROM approval_requests r WHERE {condition}",
+            $"""
+            SELECT r.id, r.request, r.state, {RestoreSql.AfterApproval}, {CollectedDecisions.RunSql}
+            FROM approval_requests r WHERE {condition}
+            """,
             new { start }, Read, cancellationToken);
     }
 }

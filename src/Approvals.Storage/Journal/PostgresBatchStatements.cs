@@ -2,6 +2,7 @@ using System.Data;
 using Approvals.Application.Cluster;
 using Approvals.Domain.Starting;
 using Approvals.Domain.Voting;
+using Approvals.Storage.Starting;
 using static NpgsqlTypes.NpgsqlDbType;
 
 namespace Approvals.Storage.Journal;
@@ -10,6 +11,9 @@ namespace Approvals.Storage.Journal;
 internal sealed class PostgresBatchStatements
 {
     private readonly BatchStatement check = new("Journal.check", statement => VersionCheck(statement));
+
+    private readonly BatchStatement lockGroups = new(
+        "Journal.lock-groups", statement => statement.Columns().With("key", Text, (pending, _) => pending.Entry.Group!.Key), judges: false);
 
     private readonly BatchStatement append = new("Journal.append", statement =>
     {
@@ -22,6 +26,12 @@ internal sealed class PostgresBatchStatements
         statement.Rows<RunStart>("start_", pending => pending.Entry.Start is { } start ? [start] : [])
             .With("run", Text, (_, start) => start.Run)
             .With("at", TimestampTz, (_, start) => start.At.UtcDateTime);
+        statement.Rows<StartGroup>("order_", pending => pending.Entry.Group is { } group ? [group] : [])
+            .With("key", Text, (_, group) => group.Key)
+            .With("revision", Bigint, (_, group) => group.Revision)
+            .With("newest_at", TimestampTz, (_, group) => group.Newest?.CreatedAt.UtcDateTime)
+            .With("is_held", NpgsqlTypes.NpgsqlDbType.Boolean, (_, group) => group.IsHeld)
+            .With("state", Text, (_, group) => StartGroups.StateOf(group));
         // All inbox rows of a decided approval change in the same way, so they are not listed one by one.
         statement.Rows<DateTimeOffset?>("closed_", pending => pending.Entry.Closes ? [pending.State!.DecidedAt] : []).With("at", TimestampTz, (_, at) => at?.UtcDateTime);
         statement.Rows("vote_", pending => pending.Votes).Vote();
@@ -72,7 +82,7 @@ internal sealed class PostgresBatchStatements
     private readonly BatchStatement standby = new("Postgres.standby", _ => { }, judges: false);
 
     /// <summary>In the order in which they run. Checks run first, because they need the state before the batch.</summary>
-    public IReadOnlyList<BatchStatement> All => [check, append, amend, create, standby, ready];
+    public IReadOnlyList<BatchStatement> All => [check, lockGroups, append, amend, create, standby, ready];
 
     /// <summary>Distributes a batch in the one order in which every node locks: appends by id, then creates by key. So two nodes never cause a deadlock.</summary>
     public void Fill(IReadOnlyList<PendingEntry> batch)
@@ -80,6 +90,7 @@ internal sealed class PostgresBatchStatements
         var appends = batch.Concat(batch.SelectMany(pending => pending.Linked)).Where(pending => pending.Entry is { IsCheck: false, IsCreate: false }).OrderBy(pending => pending.Entry.Id).ToList();
         check.Fill(batch.Where(pending => pending.Entry.IsCheck));
         standby.Fill(check.Entries);
+        lockGroups.Fill(appends.Where(pending => pending.Entry.Group is not null));
         append.Fill(appends);
         amend.Fill(appends.Where(IsAmended));
         create.Fill(batch.Where(pending => pending.Entry is { IsCheck: false, IsCreate: true })

@@ -5,6 +5,7 @@ using Approvals.Domain.Holds;
 using Approvals.Storage.Commits;
 using Approvals.Storage.Keys;
 using Approvals.Storage.Postgres;
+using Approvals.Storage.Starting;
 using Npgsql;
 
 namespace Approvals.Storage.Journal;
@@ -77,7 +78,7 @@ internal sealed class SqlJournal(
         return result;
     }
 
-    private static async Task<LoadResult> LoadAsync(DbConnection connection, string sql, Guid[] ids, CancellationToken cancellationToken)
+    private async Task<LoadResult> LoadAsync(DbConnection connection, string sql, Guid[] ids, CancellationToken cancellationToken)
     {
         var rows = await connection.QueryAsync(
             sql, new { ids },
@@ -86,7 +87,9 @@ internal sealed class SqlJournal(
                 WasReadyBeforeRestore: row.GetBoolean(11),
                 Approval: row.IsDBNull(1) ? null : StateOf(row)),
             cancellationToken);
-        var states = rows.Select(row => row.Approval).OfType<Approval>().ToDictionary(approval => approval.Id);
+        List<Approval> found = [.. rows.Select(row => row.Approval).OfType<Approval>()];
+        var grouped = await StartGroups.AttachAsync(connection, database.Dialect, found, cancellationToken);
+        var states = grouped.ToDictionary(approval => approval.Id);
         var first = rows[0];
         var (freezes, now) = first.HasFreezes
             ? await FreezeSql.LoadAsync(connection, cancellationToken)

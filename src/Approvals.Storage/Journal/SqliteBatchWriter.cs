@@ -6,6 +6,7 @@ using Approvals.Domain.Starting;
 using Approvals.Domain.Voting;
 using Approvals.Storage.Keys;
 using Approvals.Storage.Sqlite;
+using Approvals.Storage.Starting;
 using static NpgsqlTypes.NpgsqlDbType;
 
 namespace Approvals.Storage.Journal;
@@ -115,6 +116,13 @@ internal sealed class SqliteBatchWriter(SqliteDatabase database, TimeProvider ti
         """,
         id, start.Run, start.At, CollectedDecisions.KeySuffixOf(id)) == 1;
 
+    private static bool HasGroupChanged(SqliteSession session, StartGroup group) =>
+        (long)(session.Scalar("SELECT revision FROM start_groups WHERE key = $1", group.Key) ?? 0L) != group.Revision;
+
+    private static void WriteGroup(SqliteSession session, StartGroup group) => session.Execute(
+        "INSERT OR REPLACE INTO start_groups (key, revision, newest_at, is_held, state) VALUES ($1, $2, $3, $4, $5)",
+        group.Key, group.Revision + 1, group.Newest?.CreatedAt, group.IsHeld, StartGroups.StateOf(group));
+
     /// <returns>Whether the entry was accepted; null if the request has to be judged again.</returns>
     private static bool? Take(SqliteSession session, PendingEntry pending, DateTimeOffset now)
     {
@@ -127,8 +135,12 @@ internal sealed class SqliteBatchWriter(SqliteDatabase database, TimeProvider ti
             return session.Scalar("SELECT 1 FROM approval_requests WHERE id = $1", id) is null ? null : false;
         if ((entry.IsCheck || !entry.IsCreate) && !HasExpectedVersion(session, entry))
             return false;
+        if (entry.Group is not null && HasGroupChanged(session, entry.Group))
+            return false;
         if (entry.Start is { } start && !TryClaim(session, id, start))
             return false;
+        if (entry.Group is not null)
+            WriteGroup(session, entry.Group);
         if (state is null)
             return true;
         // Nothing is created when the id or the idempotency key exists.

@@ -19,9 +19,17 @@ locked AS MATERIALIZED (
 clock AS MATERIALIZED (
   SELECT date_trunc('milliseconds', clock_timestamp()) AS at FROM (SELECT count(*) FROM locked) waited
 ),
+-- The entries whose concurrency group has changed. Of several entries for one group, only the newest request's can be accepted.
+outdated AS MATERIALIZED (
+  SELECT o.n FROM (
+    SELECT o.*, row_number() OVER (PARTITION BY o.key ORDER BY o.n DESC) AS place
+    FROM unnest(@order_n, @order_key, @order_revision) AS o (n, key, revision)) o
+  WHERE o.place > 1 OR o.revision IS DISTINCT FROM (SELECT g.revision FROM start_groups g WHERE g.key = o.key)
+),
 judged AS MATERIALIZED (
   SELECT locked.n FROM locked CROSS JOIN clock
   WHERE (locked.not_before <= clock.at) IS NOT FALSE AND (clock.at < locked.not_after) IS NOT FALSE
+    AND locked.n NOT IN (SELECT n FROM outdated)
 ),
 -- A start claims its approval for one run. Version 0.5.0 claims it in the same row without locking the approval, so this insert decides
 -- between the two. An incomplete restore after the approval prevents the claim.
@@ -62,6 +70,11 @@ updated AS (
     WITH ORDINALITY AS u (id, expected, version, head_hash, stage, escalation_level, status, updated_at, deadline,
       decided_at, ready_at, paused_ms, outcome, cause, state, comments, remarks, erased_title, erased_request, n)
   WHERE r.id = u.id AND r.version = u.expected AND ((SELECT accepted FROM verdict))[u.n]
+),
+ordered AS (
+  UPDATE start_groups g SET revision = g.revision + 1, newest_at = o.newest_at, is_held = o.is_held, state = o.state
+  FROM unnest(@order_n, @order_key, @order_newest_at, @order_is_held, @order_state) AS o (n, key, newest_at, is_held, state)
+  WHERE g.key = o.key AND ((SELECT accepted FROM verdict))[o.n]
 ),
 journaled AS (
   INSERT INTO approval_audit_log (approval_id, version, at, type, payload, record, prev_hash, hash, idempotency_key)

@@ -8,6 +8,7 @@ using Approvals.Domain.Audit;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Storage.Keys;
+using Approvals.Storage.Starting;
 using Approvals.Storage.Statistics;
 using Microsoft.Data.Sqlite;
 
@@ -171,7 +172,9 @@ internal sealed class ApprovalReader(SqlDatabase database, IJournal journal, Tim
             new { ids = approved.Keys.ToArray() },
             row => RestoreSql.WithRestore(CollectedDecisions.WithTime(approved[row.GetGuid(0)], row, 1), row, 2),
             cancellationToken);
-        foreach (var item in timed)
+        List<Approval> unused = [.. timed.Where(item => item is Approval.Decided { IsUnused: true, Erased: false })];
+        var grouped = await StartGroups.AttachAsync(connection, database.Dialect, unused, cancellationToken);
+        foreach (var item in timed.Concat(grouped))
             approved[item.Id] = item;
         return [.. items.Select(item => approved.GetValueOrDefault(item.Id, item))];
     }

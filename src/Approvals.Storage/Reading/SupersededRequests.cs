@@ -18,7 +18,7 @@ internal sealed class SupersededRequests(SqlDatabase database) : ISupersededRequ
             workflowId = approval.Request.WorkflowId ?? "",
             policy = approval.Request.Policy?.Name ?? "",
         },
-        row => new SupersededRequest(row.GetGuid(0), row.GetGuid(1), row.GetBoolean(2)), cancellationToken);
+        row => new SupersededRequest(row.GetGuid(0), row.GetGuid(1)), cancellationToken);
 
     /// <summary>The concurrency is written as in the index <c>approval_requests_concurrency</c>, because a database finds an index only by the same expression.</summary>
     internal static string Sql(SqlDialect dialect)
@@ -34,23 +34,16 @@ internal sealed class SupersededRequests(SqlDatabase database) : ISupersededRequ
             """);
         var status = dialect.Either("r.status COLLATE \"C\"", "r.status");
         return $"""
-            SELECT id, newer, false FROM (
+            SELECT id, newer FROM (
               SELECT r.id, @Id AS newer FROM approval_requests r
               WHERE {same} AND {status} = 'pending' AND (r.created_at, r.id) < (@CreatedAt, @Id)
               ORDER BY r.created_at, r.id LIMIT {ISupersededRequests.Limit}) older
             UNION ALL
-            SELECT id, newer, false FROM (
+            SELECT id, newer FROM (
               SELECT @Id AS id, r.id AS newer FROM approval_requests r
               WHERE {same} AND {status} IN ('pending', 'approved', 'rejected', 'cancelled') AND (r.created_at, r.id) > (@CreatedAt, @Id)
                 AND NOT (r.status = 'rejected' AND r.cause = 'auto')
               ORDER BY r.created_at DESC, r.id DESC LIMIT 1) newest
-            UNION ALL
-            SELECT id, @Id, true FROM (
-              SELECT r.id FROM approval_requests r
-              WHERE EXISTS (SELECT 1 FROM freezes f WHERE f.lifted_at IS NULL AND (f.ends_at IS NULL OR f.ends_at > @CreatedAt))
-                AND {same} AND {status} = 'approved' AND (r.created_at, r.id) < (@CreatedAt, @Id)
-              ORDER BY r.created_at DESC, r.id DESC LIMIT {ISupersededRequests.Limit}) approved
-            WHERE (SELECT c.collected_by IS NULL FROM collected_decisions c WHERE c.approval_id = approved.id)
             """;
     }
 }

@@ -6,9 +6,14 @@ namespace Approvals.Web.Components;
 /// <summary>How a decision was made, as a sentence without its final period.</summary>
 internal static class DecisionText
 {
-    public static Sentence Of(Approval.Decided request) => request.IsRejectedForHold()
-        ? Sentence.Plain("Rejected because the requester can't wait until the hold ends")
-        : Of(request.Decision);
+    public static Sentence Of(Approval.Decided request)
+    {
+        if (request.IsRejectedForWindow())
+            return Sentence.Plain("Rejected because its start window had already ended");
+        return request.IsRejectedForHold()
+            ? Sentence.Plain("Rejected because the requester can't wait until the hold ends")
+            : Of(request.Decision);
+    }
 
     public static Sentence Of(Decision decision)
     {

@@ -8,6 +8,7 @@ using Approvals.Domain;
 using Approvals.Domain.Agreement;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Requests;
+using Approvals.Facts.Notices;
 using Approvals.Facts.Offers;
 using Approvals.Http.Answers;
 using Approvals.Http.Binding;
@@ -144,6 +145,7 @@ internal static class BatchForms
             var item = new BatchItem(context.DatabaseClock().ViewOf(approval), $"{entry.Id}:{entry.Revision}", Warning: null)
             {
                 Starters = approval is Approval.Pending ? StartersView.SummaryOf(approval.Request) : null,
+                HoldLimits = HoldLimits.Of(approval, time.GetUtcNow()),
                 Summary = RowSummary.Of(approval.Request, context.RequestAborted),
                 Obstacle = leftOut.Contains(entry.Id, StringComparer.Ordinal) ? ReviewIndividually : null,
             };

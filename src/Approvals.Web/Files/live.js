@@ -185,7 +185,7 @@ async function renewReview({ moved, everything }) {
   if (!shown.isConnected || shown.dataset.review !== id || Number(fresh?.dataset.version) < Number(shown.dataset.version)) return;
   // The message after an action stays until the approval changes.
   const hasStarted = shown.querySelector("[data-unstarted]") && fresh?.querySelector("[data-started]");
-  const [hold, freshHold] = [shown, fresh].map((review) => review?.querySelector("[data-hold]")?.textContent);
+  const [hold, freshHold] = [shown, fresh].map((review) => review?.querySelector("[data-hold], [data-order]")?.textContent);
   const isUnchanged = fresh?.dataset.version === shown.dataset.version && !hasStarted && hold === freshHold;
   if (isUnchanged && shown.querySelector("[data-result]")) return;
   const [fixed, freshFixed] = [shown, fresh].map((review) => review?.querySelector("[name=fixed]")?.value);

@@ -1,5 +1,6 @@
 using Approvals.Domain;
 using Approvals.Domain.Agreement;
+using Approvals.Facts.Notices;
 using Approvals.Web.Offers;
 
 namespace Approvals.Web.Inbox;
@@ -17,6 +18,8 @@ public sealed record BatchItem(ApprovalView View, string Ticket, string? Warning
 
     /// <inheritdoc cref="ShownRequest.BlockingNotices"/>
     public IReadOnlyList<string> BlockingNotices { get; init; } = [];
+
+    public HoldLimits HoldLimits { get; init; } = HoldLimits.None;
 
     /// <summary>Says who is excluded from voting; null if the request names no starters.</summary>
     public string? Starters { get; init; }

@@ -179,6 +179,8 @@ internal static class PolicyText
     {
         if (terms.ValidForMs is { } valid)
             yield return $"An approval is valid for {Duration(valid)}.";
+        if (policy.Document.ShareConcurrency == true)
+            yield return "Requests with the same concurrency value start in order, whoever made them.";
         if (policy.Document.Audiences is { Count: > 0 } audiences)
             yield return $"An approval can be redeemed for {All(audiences)}.";
         if (policy.Document.RedeemCauses is { } causes)

@@ -39,6 +39,11 @@ public sealed record PolicyFields(string Description, string Requesters, IReadOn
     /// <summary><c>maxSignInAgeMs</c> in minutes.</summary>
     public string SignInMinutes { get; init; } = "";
 
+    /// <summary><c>validForMs</c>.</summary>
+    public TimeFields Validity { get; init; } = TimeFields.Empty;
+
+    public bool ShareConcurrency { get; init; }
+
     /// <summary>The fields of the request form.</summary>
     public IReadOnlyList<InputFields> Inputs { get; init; } = [];
 
@@ -71,6 +76,8 @@ public sealed record PolicyFields(string Description, string Requesters, IReadOn
             RequireInitiator = policy.RequireInitiator == true,
             ForbidOverride = policy.AllowOverride == false,
             SignInMinutes = $"{policy.MaxSignInAgeMs / Minute}",
+            Validity = TimeFields.Of(policy.ValidForMs),
+            ShareConcurrency = policy.ShareConcurrency == true,
             Inputs = [.. form.Select(InputFields.Of)],
             EnforceForm = policy.EnforceForm == true,
         };
@@ -93,6 +100,8 @@ public sealed record PolicyFields(string Description, string Requesters, IReadOn
             RequireInitiator = form.ContainsKey("requireInitiator"),
             ForbidOverride = form.ContainsKey("forbidOverride"),
             SignInMinutes = form.Typed("signInMinutes"),
+            Validity = new TimeFields(form.Typed("validFor"), form.Typed("validForUnit")),
+            ShareConcurrency = form.ContainsKey("shareConcurrency"),
             Inputs = [.. Indexes("field-name", MaxInputs).Select(index => InputFields.Read(form, index))],
             EnforceForm = form.ContainsKey("enforceForm"),
         };
@@ -129,10 +138,16 @@ public sealed record PolicyFields(string Description, string Requesters, IReadOn
             RequireInitiator = TypedValues.Flag(RequireInitiator, policy.RequireInitiator),
             AllowOverride = !TypedValues.Flag(ForbidOverride, !policy.AllowOverride),
             MaxSignInAgeMs = TypedValues.Number(SignInMinutes, "Maximum sign-in age", errors) * Minute,
+            ValidForMs = ValidityOf(policy, errors),
+            ShareConcurrency = TypedValues.Flag(ShareConcurrency, policy.ShareConcurrency),
             Form = form.Count > 0 || policy.Form is [] ? form : null,
             EnforceForm = TypedValues.Flag(EnforceForm, policy.EnforceForm),
         };
     }
+
+    /// <summary>The field shows whole minutes. If it is unchanged, the policy keeps its exact value.</summary>
+    private long? ValidityOf(PolicyDocument policy, List<string> errors) =>
+        Validity == TimeFields.Of(policy.ValidForMs) ? policy.ValidForMs : Validity.ToMilliseconds("Approval is valid for", errors);
 
     /// <summary>Changes the first level's targets, and keeps its time and the later levels.</summary>
     private IReadOnlyList<EscalationSpec?>? EscalationOf(IReadOnlyList<EscalationSpec?>? levels, List<string> errors)

@@ -26,6 +26,7 @@ public sealed record PolicyTemplate(string Key, string Label, string Name, Polic
             TimeoutMs = TimeoutSpec.After(4 * Hour),
             TimeoutAction = "reject",
             ValidForMs = Hour,
+            ShareConcurrency = true,
         }),
         new("data-fix", "Data fix", "data-fix", new PolicyDocument
         {

@@ -35,6 +35,12 @@ public sealed record ActionText(string Key, string Button, string After)
             IsConfirmed = true,
             NeedsReason = true,
         },
+        new("release", "Release the run", "The run was released.")
+        {
+            Question = "Release the run that this request waits for?",
+            IsConfirmed = true,
+            NeedsReason = true,
+        },
         new("retract", "Retract my vote", "Your vote was retracted."),
         new("revoke", "Revoke my delegation", "Delegation revoked. You can vote again."),
         new("remind", "Send reminder", "Reminder sent to approvers who haven't voted."),
@@ -65,6 +71,7 @@ public sealed record ActionText(string Key, string Button, string After)
             "end-allowance" => approval is Approval.Decided { Allowance.Ended: not null },
             "revoke-approval" => approval is Approval.Decided { Revocation: not null },
             "exempt" => approval.Exemptions.Count > 0,
+            "release" => approval is Approval.Decided { Group: not null } && approval.RunningBeforeAt(approval.UpdatedAt) is null,
             "cancel" or "override" => approval is Approval.Decided,
             _ => true,
         };

@@ -5,6 +5,7 @@ using Approvals.Domain.Holds;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Silence;
+using Approvals.Facts.Notices;
 using Approvals.Web.Components;
 
 namespace Approvals.Web.Review;
@@ -29,10 +30,7 @@ internal static class OutcomePreview
         }
 
         if (then.Ready is { } ready)
-        {
-            var end = ready.Hold.Kind == HoldKind.Freeze ? "the freeze ends" : "its start time";
-            return Sentence.Of($"After yours, no more approvals are needed. The request stays on hold until {end}.");
-        }
+            return Sentence.Of($"After yours, no more approvals are needed. {OfHold(ready.Hold, then)}");
 
         var waiting = WaitingText.Of(view);
         if (view.Stage > now.Stage)
@@ -77,8 +75,22 @@ internal static class OutcomePreview
         _ => Sentence.Plain("rejected"),
     };
 
+    private static string OfHold(Hold hold, Approval ready)
+    {
+        if (ready.SupersededBy() is not null)
+            return "This request can't start, because a newer one has.";
+        var isFreeze = hold.Kind == HoldKind.Freeze;
+        if (!HoldText.IsRejectedFirst(hold, HoldLimits.Of(ready, ready.UpdatedAt)))
+            return $"The request stays on hold until {(isFreeze ? "the freeze ends" : "its start time")}.";
+        var delay = DisplayText.Span(ready.Deadline!.Value - ready.UpdatedAt);
+        var condition = isFreeze ? "unless an operator lifts the freeze or exempts it" : "before its start time";
+        return $"The request goes on hold and will be rejected in {delay}, {condition}.";
+    }
+
     private static Sentence OfDecision(Decision decision, ApprovalView view) => decision switch
     {
+        { Outcome: Outcome.Approved } when view.SupersededBy is not null =>
+            Sentence.Plain("Yours is the final approval, but this request can't start, because a newer one has."),
         { Outcome: Outcome.Approved } => Sentence.Of($"Yours is the final approval. It lets {view.Requester} go ahead."),
         { Outcome: Outcome.Rejected, Cause: Cause.Votes } =>
             Sentence.Of($"Your rejection is final. {view.Requester} would have to ask again."),

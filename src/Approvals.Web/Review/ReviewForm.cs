@@ -5,6 +5,7 @@ using Approvals.Api.Comments;
 using Approvals.Api.Delegations;
 using Approvals.Api.Freezes;
 using Approvals.Api.Requests;
+using Approvals.Api.Starting;
 using Approvals.Api.Voting;
 using Approvals.Domain;
 using Approvals.Domain.Agreement;
@@ -55,6 +56,7 @@ public sealed class ReviewForm(IFormCollection form)
             "override" => Checked(new OverrideBody(Text("outcome"), Text("reason"), Revision), errors)?.CommandOf(caller),
             "revoke-approval" => Checked(new RevokeBody(Text("reason"), Revision), errors)?.CommandOf(caller),
             "exempt" => Checked(new ExemptBody(Text("reason"), Revision), errors)?.CommandOf(caller),
+            "release" => Checked(new ReleaseBody(Text("running"), Text("reason"), Revision), errors)?.CommandOf(caller),
             "comment" => Checked(new CommentBody(Text("text"), Revision), errors)?.CommandOf(caller),
             "retract" => new ApprovalCommand.RetractVote(caller),
             "end-allowance" => new ApprovalCommand.EndAllowance(caller),

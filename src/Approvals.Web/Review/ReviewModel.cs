@@ -113,6 +113,7 @@ public sealed record ReviewModel
         "cancel" => Actions.Cancel,
         "revoke-approval" => Actions.RevokeApproval,
         "exempt" => Actions.Exempt,
+        "release" => Actions.ReleaseRun,
         "override" => Actions.Override,
         "delegate" => CanDelegate ? AvailableAction.Available(Approval) : Actions.Delegate,
         "replace" => Replaceable.Count > 0 ? AvailableAction.Available(Approval) : null,

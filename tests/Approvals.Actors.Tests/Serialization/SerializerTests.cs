@@ -90,6 +90,7 @@ public sealed class SerializerTests : IAsyncLifetime
             Link = "https://ci.example.com/1",
         }),
         ["end-allowance.1"] = Execute(new ApprovalCommand.EndAllowance(Ann)),
+        ["release-run.1"] = Execute(new ApprovalCommand.ReleaseRun(Ann, Guid.Empty, "It died")),
         ["exempt.1"] = Execute(new ApprovalCommand.Exempt(Ann, "Hotfix")),
         ["return-to-approvers.1"] = Execute(new ApprovalCommand.ReturnToApprovers(CommandId)),
         ["erase.1"] = Execute(new ApprovalCommand.Erase(Ann, "Article 17")),

@@ -104,6 +104,7 @@ internal static class GoldenEvents
         ("hold-changed", WithoutActor(new ApprovalEvent.HoldChanged(new Hold(HoldKind.StartTime, null, Start, Ready: true), null))),
         ("reopened", WithoutActor(new ApprovalEvent.Reopened(Start.AddHours(1)))),
         ("exempted", By(Operator, new ApprovalEvent.Exempted(Operator.Self, "Hotfix", [Id]))),
+        ("run-released", By(Operator, new ApprovalEvent.RunReleased(Id, "The runner was shut down."))),
     ];
 
     private static RecordedEvent By(Caller caller, ApprovalEvent happened) => new()

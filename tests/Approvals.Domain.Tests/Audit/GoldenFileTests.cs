@@ -32,7 +32,7 @@ public sealed class GoldenFileTests
     public void Names_of_the_event_types_never_change() => EventTypes.Names.ShouldBe(
         ["requested", "vote-cast", "vote-retracted", "delegated", "delegation-revoked", "commented", "reminded", "stage-opened", "escalated", "decided", "redeemed", "revoked",
             "result-reported", "allowance-used", "allowance-ended", "erased", "pseudonymized", "held", "hold-changed", "reopened",
-            "exempted", "started"]);
+            "exempted", "started", "run-released"]);
 
     [Fact]
     public void Unknown_event_type_is_refused() => Should.Throw<FormatException>(() => EventTypes.JsonOf("voted")).Message.ShouldContain("'voted'");

@@ -41,14 +41,8 @@ public sealed class ReadyRequestTests
     }
 
     [Fact]
-    public void Newer_request_revokes_an_uncollected_approval_only_during_a_freeze()
-    {
-        var supersede = new ApprovalCommand.Supersede(Id) { AwaitsCollection = true };
-
-        Given(Requested(), Approved(Ann)).When(supersede).ThenUnchanged()
-            .When(During(Incident)).When(supersede with { AwaitsCollection = false }).ThenUnchanged()
-            .When(supersede).CurrentView().EffectiveStatus.ShouldBe(EffectiveStatus.Revoked);
-    }
+    public void Newer_request_does_not_revoke_a_frozen_approval() =>
+        Given(Requested(), Approved(Ann), During(Incident)).When(new ApprovalCommand.Supersede(Id)).ThenUnchanged();
 
     [Fact]
     public void Ready_request_needs_no_further_approval_delegation_or_reminder()

@@ -33,7 +33,6 @@ public sealed class AdmissionTests
         { "requireComment", draft => draft with { RequireComment = true } },
         { "requireMinRejections", draft => draft with { RequireMinRejections = 5 } },
         { "inputs", draft => draft with { Inputs = [new InputSpec("ticket")] } },
-        { "validForMs", draft => draft with { ValidForMs = 1000 } },
         { "allowance", draft => draft with { Allowance = new AllowanceSpec(["/tool"], 100, 1000) } },
         { "policy", draft => draft with { Policy = "another" } },
     };
@@ -46,6 +45,19 @@ public sealed class AdmissionTests
         refusal.Code.ShouldBe(RefusalCode.PolicyViolation);
         refusal.Errors!.Keys.ShouldBe([field]);
         refusal.Errors[field][0].ShouldContain("deploy");
+    }
+
+    [Fact]
+    public void Requester_can_shorten_the_validity_but_not_extend_it()
+    {
+        var policies = new PolicySet([(Policies.Deploy with { ValidForMs = 2000 }).Named("deploy")]);
+
+        policies.Ask(Draft with { ValidForMs = 1000 }).Request!.ValidForMs.ShouldBe(1000);
+        OnlyDeploy.Ask(Draft with { ValidForMs = 1000 }).Request!.ValidForMs.ShouldBe(1000);
+
+        var refusal = policies.Ask(Draft with { ValidForMs = 2001 }).Refusal.ShouldNotBeNull();
+        refusal.Code.ShouldBe(RefusalCode.PolicyViolation);
+        refusal.Errors!["validForMs"].ShouldBe(["Policy deploy allows at most 2000 ms."]);
     }
 
     [Fact]

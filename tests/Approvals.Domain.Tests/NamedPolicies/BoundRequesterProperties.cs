@@ -37,7 +37,8 @@ public sealed class BoundRequesterProperties
             // A deleted policy binds too.
             if (!policies.Exists(policy => Names(policy.Document, caller)))
                 return;
-            if (new PolicySet(policies).Ask(Draft(random), caller).Request is not { } request)
+            var draft = Draft(random);
+            if (new PolicySet(policies).Ask(draft, caller).Request is not { } request)
             {
                 refused++;
                 return;
@@ -48,7 +49,9 @@ public sealed class BoundRequesterProperties
             if (Decide(random, request, caller) is not Approval.Decided { Decision: { Outcome: Outcome.Approved, Cause: var cause } } approval)
                 return;
             approved[cause] = approved.GetValueOrDefault(cause) + 1;
-            WouldApprove(under.Document, approval).ShouldBeTrue();
+            // A requester may shorten the validity, but never extend it.
+            var validity = new[] { under.Document.ValidForMs, draft.ValidForMs }.Min();
+            WouldApprove(under.Document with { ValidForMs = validity }, approval).ShouldBeTrue();
         });
 
         // Otherwise the test would show nothing.

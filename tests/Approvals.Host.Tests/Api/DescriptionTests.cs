@@ -30,7 +30,7 @@ public sealed class DescriptionTests(ApiHost host) : IClassFixture<ApiHost>
         { "post", "/api/approvals" }, { "get", "/api/approvals/{id}" }, { "get", "/api/approvals/{id}/decision" }, { "get", "/api/approvals/{id}/gate" },
         { "post", "/api/approvals/{id}/approve" }, { "post", "/api/approvals/{id}/reject" }, { "delete", "/api/approvals/{id}/vote" },
         { "post", "/api/approvals/{id}/delegate" }, { "delete", "/api/approvals/{id}/delegate" }, { "post", "/api/approvals/{id}/cancel" }, { "post", "/api/approvals/{id}/collect" },
-        { "post", "/api/approvals/{id}/start" },
+        { "post", "/api/approvals/{id}/start" }, { "post", "/api/approvals/{id}/release" },
         { "post", "/api/approvals/{id}/override" }, { "post", "/api/approvals/{id}/remind" }, { "post", "/api/approvals/{id}/comments" }, { "post", "/api/approvals/{id}/erase" },
         { "post", "/api/approvals/batch" }, { "get", "/api/approvals/pending" }, { "get", "/api/approvals/history" },
         { "get", "/api/approvals/{id}/audit" }, { "get", "/api/approvals/{id}/events" }, { "get", "/api/approvals/statistics" },

@@ -38,6 +38,7 @@ internal sealed record EventDecisions(string[] Notified, string[] KeptByErasure)
         ["Revoked"] = new([Requester, Approver], []) { FollowsDecision = true },
         // The example is a success. ResultTests has the recipients of a failure.
         ["ResultReported"] = new([], []) { FollowsDecision = true },
+        ["RunReleased"] = new([], []) { FollowsDecision = true },
         ["Started"] = new([], []) { FollowsDecision = true },
         ["Redeemed"] = new([], ["Redemption.Audience", "Redemption.KeyId"]) { FollowsDecision = true },
         ["AllowanceUsed"] = new([], []) { FollowsDecision = true },

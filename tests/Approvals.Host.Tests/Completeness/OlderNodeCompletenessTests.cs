@@ -76,6 +76,7 @@ public sealed class OlderNodeCompletenessTests
             ["enforceForm"] = NewFeature.StrictPolicies,
             ["allowOverride"] = NewFeature.Administration,
             ["maxSignInAgeMs"] = NewFeature.SignInAge,
+            ["shareConcurrency"] = NewFeature.Order,
             ["excludeOwner"] = NewFeature.Administration,
             ["autoApprove.claim"] = NewFeature.Workloads,
             ["autoReject.when.claim"] = NewFeature.Workloads,
@@ -109,9 +110,11 @@ public sealed class OlderNodeCompletenessTests
             ["Cause.Allowance"] = (NewFeature.Allowances, CreateWithAllowanceAsync),
         };
 
-    /// <summary>A start must work beside an older node, so it leaves its event out instead. It has its own test below.</summary>
+    /// <summary>These events keep older nodes able to start, so they have their own tests below.</summary>
+    private static readonly string[] StartEvents = [nameof(ApprovalEvent.Started), nameof(ApprovalEvent.RunReleased)];
+
     public static TheoryData<string> LaterEvents =>
-        [.. EventExamples.All.Keys.Except([.. OriginalEvents, nameof(ApprovalEvent.Started)], StringComparer.Ordinal)];
+        [.. EventExamples.All.Keys.Except([.. OriginalEvents, .. StartEvents], StringComparer.Ordinal)];
 
     public static TheoryData<string> LaterFields => [.. PolicyExamples.Fields.Except(OriginalFields, StringComparer.Ordinal)];
 
@@ -138,6 +141,28 @@ public sealed class OlderNodeCompletenessTests
 
         (result.Refusal, result.Changed, older.Refused).ShouldBe((null, true, null));
         gateway.Store.Rows(approved.Id).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Release_is_refused_beside_an_older_node_without_preventing_a_rollback()
+    {
+        var older = new RunningOlderNode();
+        var release = new ApprovalCommand.ReleaseRun(PolicyExample.Requester, Guid.NewGuid(), "It died");
+
+        await Should.ThrowAsync<OlderVersionException>(() => SendAsync(older, release));
+
+        older.Refused.ShouldBeNull();
+    }
+
+    [Fact]
+    public async Task Request_beside_an_older_node_has_no_start_window()
+    {
+        var service = new AdmissionService(new RunningOlderNode(), null!, null!, new RequestDefaults(), new AdmissionOptions());
+        var draft = new CreateApprovalRequest { Title = "Deploy", NotBefore = "2027-01-01T00:00:00Z", ValidForMs = 1000 };
+
+        var admission = await service.EvaluateAsync(draft, new Starters(PolicyExample.Requester, null), new PolicySet([]), default);
+
+        admission.Request.ShouldNotBeNull().WindowEnd.ShouldBeNull();
     }
 
     [Theory]

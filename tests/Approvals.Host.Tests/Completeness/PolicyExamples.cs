@@ -79,6 +79,7 @@ internal static class PolicyExamples
         ("allowOverride", "{'allowOverride':<true|false>}", Reported),
         ("maxSignInAgeMs", "{'maxSignInAgeMs':<60000|120000>}", Reported),
         ("excludeOwner", "{'excludeOwner':<false|true>}", NotSimulated),
+        ("shareConcurrency", "{'shareConcurrency':<false|true>}", NotSimulated),
         ("approvers", "{'approvers':[<'user:ann'|'user:bob'>]}", Reported),
         ("requireMinApprovers", "{'requireMinApprovers':<1|2>}", Reported),
         ("requireMinRejections", "{'requireMinRejections':<1|2>}", Reported),

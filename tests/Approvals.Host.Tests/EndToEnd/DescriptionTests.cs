@@ -82,6 +82,7 @@ public sealed class DescriptionTests(SqliteServices services) : IClassFixture<Sq
         await Call(409, Ci, "POST /api/approvals/{id}/start", id);
         await Call(408, Ci, "POST /api/approvals/{id}/start", await AskAsync());
         await Call(200, Ci, "POST /api/approvals/{id}/start", overridden, new { reportsResult = true });
+        await Call(200, Ci, "POST /api/approvals/{id}/release", overridden, new { running = id, reason = "The runner was shut down." });
         await Call(200, Ci, "POST /api/approvals/{id}/result", overridden, new { outcome = "failed", exitCode = 1, message = "Disk full" });
         await Call(409, Ci, "POST /api/approvals/{id}/result", overridden, new { outcome = "succeeded" });
         await Call(200, Ci, "POST /api/approvals/{id}/revoke", overridden, new { reason = "Wrong build." });

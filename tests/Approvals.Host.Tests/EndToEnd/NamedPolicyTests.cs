@@ -310,7 +310,13 @@ public abstract class NamedPolicyTests(SharedServices services)
     {
         var (first, name) = await KeyAsync();
         var (second, _) = await KeyAsync(name);
-        await PutAsync("deploy-" + name, new PolicyDocument { Requesters = ["service:" + name], Approvers = ["group:release"], RequireMinApprovers = 2 });
+        await PutAsync("deploy-" + name, new PolicyDocument
+        {
+            Requesters = ["service:" + name],
+            Approvers = ["group:release"],
+            RequireMinApprovers = 2,
+            ValidForMs = 3_600_000,
+        });
         await PutAsync("open-" + name, new PolicyDocument { Approvers = ["user:friend@company.com"] });
         return (first, second, "deploy-" + name, "open-" + name);
     }

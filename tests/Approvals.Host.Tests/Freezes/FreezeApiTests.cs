@@ -121,29 +121,24 @@ public sealed class FreezeApiTests(RedeemTests.Nodes nodes) : IClassFixture<Rede
     }
 
     [Fact]
-    public async Task Newer_request_revokes_only_a_frozen_approval_that_is_known_to_be_unused()
+    public async Task Frozen_approval_is_superseded_by_the_start_of_a_newer_request_and_not_by_its_creation()
     {
         var body = new { title = "Deploy", policy, concurrency = "production" };
-        var unknown = await ApproveAsync("unknown", "");
-        var running = await ApproveAsync("running", "?untilCollected=true");
-        (await running.Post(Ci, "/collect")).Expect(200);
-        var unused = await ApproveAsync("unused", "?untilCollected=true");
+        const string Path = "/api/approvals?untilCollected=true";
+        var created = await nodes.One.SendAsync(Ci, HttpMethod.Post, Path, body, ("Idempotency-Key", "old"));
+        var old = new Approval(nodes.One, created.Expect(201).String("id"));
+        (await old.Approve(Ann)).Expect(200);
         await FreezeAsync();
+        var decision = old.Get(Ci, "/decision?wait=60");
 
         var newer = await nodes.One.CreateAsync(Ci, body);
+        (await newer.Post(Root, "/exempt", Hotfix)).Expect(200);
+        (await newer.Approve(Ann)).Expect(200);
+        (await old.Get(Ci)).String("effectiveStatus").ShouldBe("pending");
+        (await newer.Post(Ci, "/start")).Expect(200);
 
-        (await unused.Get(Ci, "/decision?wait=30")).ExpectProblem(410, "expired");
-        (await unused.Get(Ci)).Json.GetProperty("revoked").GetProperty("reason").GetString().ShouldEndWith(newer.Id);
-        (await unknown.Get(Ci)).String("effectiveStatus").ShouldBe("pending");
-        (await running.Get(Ci)).Json.TryGetProperty("revoked", out _).ShouldBeFalse();
-
-        async Task<Approval> ApproveAsync(string key, string query)
-        {
-            var created = await nodes.One.SendAsync(Ci, HttpMethod.Post, "/api/approvals" + query, body, ("Idempotency-Key", key));
-            var approval = new Approval(nodes.One, created.Expect(201).String("id"));
-            (await approval.Approve(Ann)).Expect(200);
-            return approval;
-        }
+        (await decision).ExpectProblem(410, "expired");
+        (await old.Get(Ci)).String("supersededBy").ShouldBe(newer.Id);
     }
 
     [Fact]

@@ -80,7 +80,7 @@ public sealed class PromisedHoldTests : IAsyncLifetime
     [Fact]
     public async Task Expiry_on_hold_is_disclosed_before_the_vote_and_in_later_messages()
     {
-        const string Expiry = "rejected if the freeze delays it by over 1 h.";
+        const string Expiry = "will be rejected after 1 h, unless an operator lifts the freeze";
         await FreezeAsync();
         var id = await places.CreateAsAsync(Job, new { title = "Payroll", approvers = Approvers, validForMs = 3_600_000 });
         (await places.ReadPageAsync("/approvals/" + id)).ShouldContain(Expiry);
@@ -89,7 +89,7 @@ public sealed class PromisedHoldTests : IAsyncLifetime
 
         await places.VoteAsync(id, "approve", new { });
 
-        (await places.ReadAsync(ApprovePlaces.Slack, id)).Text.ShouldContain("still on hold on");
+        (await places.ReadAsync(ApprovePlaces.Slack, id)).Text.ShouldContain("has its approvals, but will be rejected on");
     }
 
     private async Task<string> FreezeAsync() =>

@@ -30,6 +30,8 @@ public sealed class ApiReferenceTests
         [ErrorKind.AlreadyDecided] = "Read the decision from `approval`.",
         [ErrorKind.AlreadyCollected] = "Another run used this decision. Create a new request.",
         [ErrorKind.NotDecided] = "Wait for the decision.",
+        [ErrorKind.StartAwaitsRun] = "Call `start` again. `running` names the request whose run must end first.",
+        [ErrorKind.Superseded] = "Do not act. To go back to an older version, create a new request.",
         [ErrorKind.Frozen] = "Wait for the decision again. `approval.hold` describes the freeze.",
         [ErrorKind.NotVerified] = "Contact an operator. The request was modified in the database.",
         [ErrorKind.AlreadyVoted] = "Retract your vote first.",

@@ -27,7 +27,8 @@ public sealed class RequestsReferenceTests
             "The [named policy](../rules/policies.md) to apply. If only one policy lists the requester, that policy is the default."),
         ("initiator", "The user on whose behalf a service creates the request, as `user:NAME`. Like the requester, the initiator cannot vote."),
         ("alsoStartedBy", "Up to 10 more `user:NAME` values for people who started the run. They cannot vote, and gain no access."),
-        ("concurrency", "A concurrency group. A newer request with the same requester, policy, workflow and group supersedes this request, unless `autoReject` rejects the newer one."),
+        ("concurrency", "What the action changes, such as `shop-production`. Requests with the same value "
+            + "[start in order](../integrate/integrations.md#deploy-in-order). One that `autoReject` rejects replaces no other."),
         ("approvers", "The users, groups and services that can vote, such as `group:security`. Defaults to any user with the approver role."),
         ("requireMinApprovers", "The quorum: how many of `approvers` must approve. Defaults to 1."),
         ("requireMinRejections", "How many rejections it takes to reject the request. Defaults to 1."),
@@ -43,7 +44,8 @@ public sealed class RequestsReferenceTests
         ("remindBeforeMs", "The times before the deadline at which to send reminders."),
         ("waitsForMs", "How long the client waits. After this time the request is rejected, regardless of the policy and `timeoutAction`."),
         ("notBefore", "The [start time](../rules/policies.md#start-times): a timestamp with an offset, at most a year ahead."),
-        ("validForMs", "How long the approval stays valid after the decision. By default, it does not expire."),
+        ("validForMs", "How long the approval stays valid after the decision, or after `notBefore` if that is set. "
+            + "By default, it does not expire."),
         ("allowance", "The allowance that approvers can grant. Only a [named policy](../rules/policies.md) can offer one."),
         ("notifyUsers", "Email addresses to notify in addition to the approvers."),
         ("notifyChannels", $"The notification channels: any of {ReferencePage.CodeList(ChannelNames.All)}. Defaults to `Channels:Default`."),

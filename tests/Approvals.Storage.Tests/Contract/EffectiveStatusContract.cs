@@ -65,6 +65,18 @@ public abstract class EffectiveStatusContract : JournalContract
         (await Reader.StatisticsAsync(null, now.AddDays(-2), default)).Revoked.ShouldBe(0);
     }
 
+    [Theory]
+    [InlineData(-1, EffectiveStatus.Expired)]
+    [InlineData(1, EffectiveStatus.Approved)]
+    public async Task History_knows_the_end_of_a_start_window(int hoursLeft, EffectiveStatus status)
+    {
+        var approval = await StoreYesterdayAsync(48 * Hour, (await NowAsync()).AddHours(hoursLeft), [Approve]);
+
+        var listed = await Reader.HistoryAsync(Olga, new HistoryFilter { EffectiveStatus = status, Limit = 50 }, default);
+
+        listed.Items.ShouldHaveSingleItem().Id.ShouldBe(approval.Id);
+    }
+
     /// <summary>All events have yesterday's time, so only their order can tell which came before the restore.</summary>
     [Fact]
     public async Task Incomplete_restore_expires_only_earlier_approvals()
@@ -188,7 +200,10 @@ public abstract class EffectiveStatusContract : JournalContract
         await Database.QueryAsync($"UPDATE approval_requests SET state = '{state.ToJsonString()}' WHERE id = {Database.Literal(id)}");
     }
 
-    private async Task<Approval> StoreYesterdayAsync(long? validForMs, params ApprovalCommand[] commands)
+    private Task<Approval> StoreYesterdayAsync(long? validForMs, params ApprovalCommand[] commands) =>
+        StoreYesterdayAsync(validForMs, windowEnd: null, commands);
+
+    private async Task<Approval> StoreYesterdayAsync(long? validForMs, DateTimeOffset? windowEnd, ApprovalCommand[] commands)
     {
         var request = new ApprovalRequest
         {
@@ -199,6 +214,7 @@ public abstract class EffectiveStatusContract : JournalContract
             Requester = Ci.Self,
             Stages = [new Stage(null, [new Rule([Ann.Self], 1)])],
             ValidForMs = validForMs,
+            WindowEnd = windowEnd,
         };
         var yesterday = (await NowAsync()).AddDays(-1);
         var steps = new ApprovalSteps(Guid.CreateVersion7());

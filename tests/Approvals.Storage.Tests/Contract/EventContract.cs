@@ -16,7 +16,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Storage.Tests.Contract;
 
 /// <summary>Every event type can be appended to the journal. The state that is loaded then is the state after the event.</summary>
-public abstract class EventContract : JournalContract
+public abstract class EventContract : CommandContract
 {
     private static readonly Caller Dan = Some.Person("dan", Roles.Approver);
 
@@ -32,13 +32,14 @@ public abstract class EventContract : JournalContract
             foreach (var command in scenario.Commands)
             {
                 var now = command is ApprovalCommand.RunDueTimers ? entry.After.CreatedAt.AddHours(2) : await NowAsync();
-                entry = CommandSteps.Next(entry.After, now, command) with { NotBefore = null, NotAfter = null };
+                entry = CommandSteps.Next((await LoadAsync(entry.Id))!, now, command) with { NotBefore = null, NotAfter = null };
                 seen.UnionWith(entry.Rows.Select(row => row.Type));
                 (await AppendAsync(entry)).ShouldBeTrue(command.ToString());
                 ShouldBeSame(await LoadAsync(entry.Id), entry.After);
             }
         }
 
+        seen.UnionWith(await AppendReleaseAsync());
         seen.UnionWith(await AppendHoldEventsAsync());
         seen.ShouldBe(EventTypes.Names, ignoreOrder: true);
     }
@@ -67,6 +68,23 @@ public abstract class EventContract : JournalContract
         }
 
         apart.ShouldBe([false, false, false, false, true, false, true, false], "one of 12,000 bytes fits, two do not");
+    }
+
+    private async Task<IEnumerable<string>> AppendReleaseAsync()
+    {
+        var running = Guid.CreateVersion7((await NowAsync()).AddSeconds(-1));
+        var waiting = Guid.CreateVersion7(await NowAsync());
+        foreach (var id in new[] { running, waiting })
+        {
+            await RunAsync(id, Some.Create(Some.Request(min: 1) with { Concurrency = "production" }));
+            await RunAsync(id, Some.Approve(Some.Ann));
+        }
+
+        await RunAsync(running, new ApprovalCommand.Start(Some.Requester, "run") { ReportsResult = true });
+        var entry = await DecideAsync(waiting, new ApprovalCommand.ReleaseRun(Some.Ann, running, "It died"));
+        (await AppendAsync(entry)).ShouldBeTrue();
+        ShouldBeSame(await LoadAsync(waiting), entry.After);
+        return entry.Rows.Select(row => row.Type);
     }
 
     private async Task<List<string>> AppendHoldEventsAsync()

@@ -16,7 +16,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Storage.Tests.Contract;
 
 /// <summary>The database rejects what was decided with stale freezes, and finds the requests that a lift releases.</summary>
-public abstract class FreezeContract : JournalContract
+public abstract class FreezeContract : CommandContract
 {
     private static readonly ApprovalCommand Wake = new ApprovalCommand.RunDueTimers();
 
@@ -230,20 +230,6 @@ public abstract class FreezeContract : JournalContract
     protected async Task<Guid> AskAsync() => (await RunAsync(Guid.CreateVersion7(), Some.Create(Some.Request(min: 1)))).Id;
 
     protected async Task<Guid> VotedAsync() => (await RunAsync(await AskAsync(), Some.Approve(Some.Ann))).Id;
-
-    protected async Task<JournalEntry> DecideAsync(Guid id, ApprovalCommand command)
-    {
-        var loaded = await Journal.LoadAsync([id], default);
-        var before = loaded.Approvals.GetValueOrDefault(id);
-        var result = Decider.Decide(id, before, command, loaded.DatabaseTime, freezes: loaded.Freezes);
-        return JournalEntryFactory.Create(id, before, [result], createKey: null);
-    }
-
-    private async Task<Approval> RunAsync(Guid id, ApprovalCommand command)
-    {
-        (await AppendAsync(await DecideAsync(id, command))).ShouldBeTrue();
-        return (await LoadAsync(id))!;
-    }
 
     private Task<IReadOnlyList<Guid>> ReleasableAsync() => Ready.ReleasableAsync(Shard.All, Guid.Empty, 10, default);
 }

@@ -35,16 +35,16 @@ public sealed class PostgresStatementTests
     public void Batch_runs_only_the_needed_statements_and_each_has_its_entries_in_order_of_id()
     {
         var created = Enumerable.Range(0, 3).Select(_ => CommandSteps.Create(Guid.CreateVersion7(), Now)).ToList();
-        Needed(created).ShouldBe([3]);
-        statements.All[3].Entries.Select(pending => pending.Entry.Id).ShouldBe(created.Select(entry => entry.Id).Order());
+        Needed(created).ShouldBe([4]);
+        statements.All[4].Entries.Select(pending => pending.Entry.Id).ShouldBe(created.Select(entry => entry.Id).Order());
 
         var votes = created.ConvertAll(entry => CommandSteps.Next(entry.After, Now, Some.Approve(Some.Ann)));
-        Needed([.. votes.AsEnumerable().Reverse()]).ShouldBe([1]);
-        statements.All[1].Entries.Select(pending => pending.Entry.Id).ShouldBe(created.Select(entry => entry.Id).Order());
+        Needed([.. votes.AsEnumerable().Reverse()]).ShouldBe([2]);
+        statements.All[2].Entries.Select(pending => pending.Entry.Id).ShouldBe(created.Select(entry => entry.Id).Order());
 
-        Needed([CommandSteps.Check(created[0].After)]).ShouldBe([0, 4]);
-        Needed([CommandSteps.Next(Voted(created[0]), Now, Some.Retract(Some.Ann)), votes[1]]).ShouldBe([1, 2]);
-        statements.All[2].Entries.ShouldHaveSingleItem().Entry.Id.ShouldBe(created[0].Id);
+        Needed([CommandSteps.Check(created[0].After)]).ShouldBe([0, 5]);
+        Needed([CommandSteps.Next(Voted(created[0]), Now, Some.Retract(Some.Ann)), votes[1]]).ShouldBe([2, 3]);
+        statements.All[3].Entries.ShouldHaveSingleItem().Entry.Id.ShouldBe(created[0].Id);
     }
 
     private static Approval Voted(JournalEntry create) => CommandSteps.Next(create.After, Now, Some.Approve(Some.Ann)).After;

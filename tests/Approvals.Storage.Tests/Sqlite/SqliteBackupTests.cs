@@ -85,6 +85,21 @@ public sealed class SqliteBackupTests : IAsyncLifetime
         (await file.QueryAsync("SELECT compatible_from FROM schema_migrations WHERE version = 52"))[0][0].ShouldBe(52L);
     }
 
+    [Fact]
+    public async Task Restore_keeps_an_older_approval_superseded_by_a_start_that_the_backup_lacks()
+    {
+        var now = TimeProvider.System.GetUtcNow();
+        var older = await ApproveInGroupAsync(now.AddMinutes(-2));
+        WriteBackup();
+        var hotfix = await ApproveInGroupAsync(now.AddMinutes(-1), new ApprovalCommand.Start(Some.Requester, "run"));
+
+        await RestoreAsync(Backup);
+
+        await using var restored = await file.OpenAsync();
+        var loaded = await restored.GetRequiredService<IJournal>().LoadAsync([older, hotfix], default);
+        loaded.Approvals.Values.ShouldHaveSingleItem().SupersededBy().ShouldBe(hotfix);
+    }
+
     [MatrixTheory(2)]
     [InlineData("empty", "is empty")]
     [InlineData("truncated", "is truncated")]
@@ -307,6 +322,17 @@ public sealed class SqliteBackupTests : IAsyncLifetime
             OnlyRecords = !carriesOver,
         };
         return SqliteRestore.RunAsync(file.Options(), path, carryOver, Observer, default);
+    }
+
+    private async Task<Guid> ApproveInGroupAsync(DateTimeOffset at, params ApprovalCommand[] later)
+    {
+        await using var services = await file.OpenAsync();
+        var journal = services.GetRequiredService<IJournal>();
+        var created = CommandSteps.Create(Guid.CreateVersion7(), at, Some.Create(Some.Request(min: 1) with { Concurrency = "production" }));
+        (await journal.AppendAsync(created, default)).Accepted.ShouldBeTrue();
+        var stored = (await journal.LoadAsync([created.Id], default)).Approvals[created.Id];
+        (await journal.AppendAsync(CommandSteps.Next(stored, at, [Some.Approve(Some.Ann), .. later]), default)).Accepted.ShouldBeTrue();
+        return created.Id;
     }
 
     private async Task<Guid> CreateAsync()

@@ -327,6 +327,7 @@ internal static class DecisionModel
     {
         { ReadyAt: not null, Decision: { Outcome: Outcome.Rejected, Cause: Cause.Timeout } } => "because it was on hold for too long",
         { ReadyAt: not null, Decision.Outcome: Outcome.Approved } => $"{How(approval.Decision, names)}, and released from its hold",
+        _ when approval.IsRejectedForWindow() => "automatically because its start window had ended",
         _ when approval.IsRejectedForHold() => "automatically because of a hold",
         _ => How(approval.Decision, names),
     };

@@ -23,9 +23,7 @@ internal static class ProgressLine
     public static string? Of(OutgoingMessage message, ShownNames names, Hold? checkedHold = null)
     {
         var approval = message.Approval;
-        var hold = HoldText.Of(checkedHold ?? HoldIn(message), approval.Request.NotBefore, Time, approval.Request.ValidForMs);
-        if (approval is Approval.Pending { Ready: not null, Deadline: { } deadline })
-            hold += $" If it's still on hold on {Time(deadline)}, it will be rejected.";
+        var hold = HoldText.Of(checkedHold ?? HoldIn(message), HoldLimits.Of(approval, message.Now), Time);
         var isRepetition = message.Template == MessageTemplates.Decided && RepeatsDecision(approval);
         var isHeld = (checkedHold ?? approval.HoldAt(message.Now)) is not null;
         var votes = isRepetition ? null : VotesOf(approval, names, isHeld);

@@ -7,7 +7,7 @@ internal static class RollbackCheck
 {
     private const string Part = "rollback";
 
-    /// <summary>The functions of the previous release that cannot read the event "started".</summary>
+    /// <summary>The functions of the previous release that cannot read the events "started" and "run-released".</summary>
     private const string Limits = "For a request that this version started, it cannot show the whole timeline, rebuild, "
         + "carry the start over in a restore, export evidence of an override, or export or erase a person";
 

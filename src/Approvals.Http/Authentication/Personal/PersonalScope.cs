@@ -45,6 +45,7 @@ public sealed record PersonalScope(bool MayVote, bool MayAdminister)
         [_, "approvals", _, "replace" or "allowance"] => MayVote || MayAdminister ? null : NeedsVote,
         [_, "device", _] or [_, "approvals"] or [_, "approvals", "preview"] => null,
         [_, "approvals", _, "cancel" or "start" or "collect" or "redeem" or "result" or "remind" or "comments" or "revoke"] => null,
+        [_, "approvals", _, "release"] => null,
         _ => MayAdminister ? null : NeedsAdmin,
     };
 

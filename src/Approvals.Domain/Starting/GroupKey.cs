@@ -1,0 +1,40 @@
+using System.Buffers;
+using Approvals.Domain.Audit;
+using Approvals.Domain.Requests;
+
+namespace Approvals.Domain.Starting;
+
+/// <summary>Says which requests start in order.</summary>
+public static class GroupKey
+{
+    private const string JobKeyPrefix = "job-";
+    private const int DigestLength = 64;
+
+    private static readonly SearchValues<char> HexDigits = SearchValues.Create("0123456789abcdef");
+
+    /// <returns>The <see cref="StartGroup.Key"/>; null if the request is in no group.</returns>
+    public static string? Of(ApprovalRequest request)
+    {
+        if (request.Concurrency is not { } value || IsJobKey(value))
+            return null;
+        // None of these values can contain a line break.
+        string?[] parts = request.SharesConcurrency
+            ? [request.Policy?.Name, value]
+            : [request.Policy?.Name, value, request.Requester.Text, request.WorkflowId];
+        return HashChain.Sha256(string.Join('\n', parts));
+    }
+
+    /// <summary>True if a group can affect the approval, or be held by it. An erasure removes the key, but does not end a run.</summary>
+    public static bool MayApplyTo(Approval approval) => approval switch
+    {
+        Approval.Decided { Decision.Outcome: not Outcome.Approved } => false,
+        Approval.Decided { Erased: true } => true,
+        _ => approval.Request.Concurrency is { } value && !IsJobKey(value),
+    };
+
+    /// <summary>A workflow sends a job key only to replace a pending request of the same gate, as with <c>contextFrom</c>.</summary>
+    private static bool IsJobKey(string value) =>
+        value.Length == JobKeyPrefix.Length + DigestLength
+        && value.StartsWith(JobKeyPrefix, StringComparison.Ordinal)
+        && !value.AsSpan(JobKeyPrefix.Length).ContainsAnyExcept(HexDigits);
+}

@@ -1,0 +1,62 @@
+using Approvals.Domain.Holds;
+using Approvals.Domain.Revoking;
+
+namespace Approvals.Domain.Starting;
+
+/// <summary>The rules that change a <see cref="StartGroup"/>. <see cref="StartRules"/> says who may start.</summary>
+public static class OrderRules
+{
+    /// <summary>True if the command can only be decided with a current <see cref="Approval.Group"/>.</summary>
+    public static bool NeedsGroup(ApprovalCommand command) =>
+        command is ApprovalCommand.Start or ApprovalCommand.Redeem or ApprovalCommand.ReportResult or ApprovalCommand.ReleaseRun;
+
+    /// <summary>Records a start, so that no older request of the group starts afterward.</summary>
+    /// <param name="holds">True if newer runs must wait for a result.</param>
+    internal static void RecordStart(DecisionContext context, string run, bool holds)
+    {
+        var approval = (Approval.Decided)context.Approval!;
+        if (!GroupKey.MayApplyTo(approval))
+            return;
+        var group = approval.Group ?? throw new InvalidOperationException("This command cannot be decided without the request's group.");
+        group = group.WithStart(new GroupStart(approval.Id, approval.CreatedAt, run));
+        if (holds)
+            group = group.WithHold(new RunInProgress(approval.Id, run, context.Now, HadResult: approval.Result is not null));
+        context.ChangeGroup(group);
+    }
+
+    /// <summary>Frees the group from this request, because its run has ended.</summary>
+    internal static void EndRun(DecisionContext context)
+    {
+        if (context.Approval is { Group: { } group } approval && group.Running.Any(running => running.Id == approval.Id))
+            context.ChangeGroup(group.WithoutHoldOf(approval.Id));
+    }
+
+    internal static GuardResult Release(DecisionContext context, ApprovalCommand.ReleaseRun command) =>
+        Guard.MustBeVisible(context, command.Caller)
+        ?? Guard.Replay(context, command)
+        ?? MustBeInvolved(context, command)
+        ?? Guard.MustMatchVersion(context, command)
+        ?? MustBeUsable(context)
+        ?? ReleaseNow(context, command);
+
+    private static GuardResult? MustBeInvolved(DecisionContext context, ApprovalCommand.ReleaseRun command) =>
+        RevocationRules.MustBeInvolved(context, command.Caller, "Only someone who can revoke the waiting approval can release its group.");
+
+    /// <summary>Only an approval that could start otherwise gives a reason to end another run's hold.</summary>
+    private static GuardResult? MustBeUsable(DecisionContext context)
+    {
+        var verdict = StartRules.Judge(context.Approval!, FreezeSet.None, context.Now);
+        return verdict.Refusal is { } refusal ? GuardResult.Refused(refusal.WithRevocationAsExpiry()) : null;
+    }
+
+    /// <summary>If the named run has already ended, nothing changes, even if another run holds the group now.</summary>
+    private static GuardResult ReleaseNow(DecisionContext context, ApprovalCommand.ReleaseRun command)
+    {
+        var approval = (Approval.Decided)context.Approval!;
+        var named = approval.Group?.Running.FirstOrDefault(running => running.Id == command.Running);
+        if (named is null || named.Run == approval.CollectedBy)
+            return GuardResult.Done;
+        context.ChangeGroup(approval.Group!.WithoutHoldsOf(named.Run));
+        return context.Accept(command, command.Caller, new ApprovalEvent.RunReleased(command.Running, command.Reason));
+    }
+}

@@ -1,0 +1,72 @@
+using System.Data.Common;
+using System.Text.Json;
+using Approvals.Application.Reading;
+using Approvals.Domain;
+using Approvals.Domain.Starting;
+
+namespace Approvals.Storage.Starting;
+
+/// <summary>Reads the table <c>start_groups</c>. Only commits of the journal write it.</summary>
+internal sealed class StartGroups(SqlDatabase database) : IStartGroups
+{
+    public async Task<StartGroup?> FindAsync(Approval approval, CancellationToken cancellationToken)
+    {
+        if (!GroupKey.MayApplyTo(approval))
+            return null;
+        var found = await database.Requests.ReadAsync(
+            connection => AttachAsync(connection, database.Dialect, [approval], cancellationToken), cancellationToken);
+        return found[0].Group;
+    }
+
+    /// <summary>The value of the column <c>state</c>.</summary>
+    public static string StateOf(StartGroup group) => JsonSerializer.Serialize(group, DomainJson.Compact.StartGroup);
+
+    /// <summary>Adds <see cref="Approval.Group"/> to the states that have one. Requests without a group cause no query.</summary>
+    public static async Task<IReadOnlyList<Approval>> AttachAsync(
+        DbConnection connection, SqlDialect dialect, IReadOnlyList<Approval> approvals, CancellationToken cancellationToken)
+    {
+        var affected = approvals.Where(GroupKey.MayApplyTo)
+            .ToDictionary(approval => approval.Id, approval => GroupKey.Of(approval.Request));
+        if (affected.Count == 0)
+            return approvals;
+
+        var keys = affected.Values.OfType<string>().Distinct(StringComparer.Ordinal).ToArray();
+        List<StartGroup> stored = [.. await QueryAsync($"key {dialect.In("@keys")}", new { keys })];
+        // An erased request has no key, but its run may still hold a group.
+        if (affected.ContainsValue(null))
+            stored.AddRange((await QueryAsync("is_held", null)).ExceptBy(keys, group => group.Key, StringComparer.Ordinal));
+        var groups = await WithoutEndedRunsAsync(connection, dialect, stored, cancellationToken);
+        return approvals
+            .Select(approval => affected.TryGetValue(approval.Id, out var key) ? WithGroup(approval, key, groups) : approval)
+            .ToList();
+
+        Task<IReadOnlyList<StartGroup>> QueryAsync(string condition, object? values) => connection.QueryAsync(
+            $"SELECT key, revision, state FROM start_groups WHERE {condition}", values, Read, cancellationToken);
+    }
+
+    private static Approval WithGroup(Approval approval, string? key, Dictionary<string, StartGroup> groups)
+    {
+        var group = key is null
+            ? groups.Values.FirstOrDefault(held => held.Running.Any(running => running.Id == approval.Id))
+            : groups.GetValueOrDefault(key) ?? new StartGroup(key);
+        return approval with { Group = group };
+    }
+
+    /// <summary>Version 0.5.0 stores a result without changing the group.</summary>
+    private static async Task<Dictionary<string, StartGroup>> WithoutEndedRunsAsync(
+        DbConnection connection, SqlDialect dialect, List<StartGroup> groups, CancellationToken cancellationToken)
+    {
+        var ids = groups.SelectMany(group => group.Running).Where(running => !running.HadResult).Select(running => running.Id).ToArray();
+        var ended = ids.Length == 0 ? [] : await connection.QueryAsync(
+            $"SELECT approval_id FROM approval_audit_log WHERE approval_id {dialect.In("@ids")} AND type = 'result-reported'",
+            new { ids }, row => row.GetGuid(0), cancellationToken);
+        return groups.Select(group => ended.Aggregate(group, (rest, id) => rest.WithoutHoldOf(id)))
+            .ToDictionary(group => group.Key, StringComparer.Ordinal);
+    }
+
+    private static StartGroup Read(DbDataReader row)
+    {
+        var state = row.TextOrNull(2) is { } json ? JsonSerializer.Deserialize(json, DomainJson.Compact.StartGroup) : null;
+        return (state ?? new StartGroup(row.GetString(0))) with { Revision = row.GetInt64(1) };
+    }
+}

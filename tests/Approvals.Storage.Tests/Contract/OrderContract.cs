@@ -1,0 +1,115 @@
+using Approvals.Application.Holds;
+using Approvals.Application.Journal;
+using Approvals.Domain;
+using Approvals.Domain.Reporting;
+using Approvals.Testing;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Approvals.Storage.Tests.Contract;
+
+/// <summary>The database rejects what was decided with an outdated concurrency group.</summary>
+public abstract class OrderContract : CommandContract
+{
+    private static readonly ApprovalCommand Report = new ApprovalCommand.ReportResult(Some.Requester, ResultOutcome.Succeeded);
+
+    [Fact]
+    public async Task One_of_many_starts_that_saw_the_same_group_is_accepted_and_the_others_claim_nothing()
+    {
+        var entries = new List<JournalEntry>();
+        for (var i = 0; i < 12; i++)
+            entries.Add(await DecideAsync(await ApprovedAsync(), StartOf($"run {i}")));
+
+        var accepted = await Task.WhenAll(entries.Select(AppendAsync));
+
+        var winner = entries.Where((_, index) => accepted[index]).ShouldHaveSingleItem();
+        foreach (var entry in entries)
+        {
+            var stored = (await LoadAsync(entry.Id)).ShouldBeOfType<Approval.Decided>();
+            stored.Group!.Running.ShouldHaveSingleItem().Id.ShouldBe(winner.Id);
+            (stored.CollectedBy is not null).ShouldBe(entry.Id == winner.Id);
+        }
+    }
+
+    [Fact]
+    public async Task Start_whose_claim_fails_leaves_the_group_unchanged()
+    {
+        var id = await ApprovedAsync();
+        var start = await DecideAsync(id, StartOf("new"));
+        await RunAsync(id, StartOf("older node") with { IsBesideOlderNode = true });
+
+        (await AppendAsync(start)).ShouldBeFalse();
+
+        (await LoadAsync(id))!.Group!.Newest.ShouldBeNull();
+    }
+
+    [Fact]
+    public async Task Repeat_that_a_newer_start_has_overtaken_is_rejected()
+    {
+        var (older, newer) = (await ApprovedAsync(), await ApprovedAsync());
+        await RunAsync(older, StartOf("a") with { ReportsResult = false });
+        var repeat = await DecideAsync(older, StartOf("a"));
+        await RunAsync(newer, StartOf("b"));
+
+        (await AppendAsync(repeat)).ShouldBeFalse();
+    }
+
+    [Fact]
+    public async Task Result_of_an_older_version_frees_the_group_but_not_from_a_resumed_run()
+    {
+        var id = await ApprovedAsync();
+        await RunAsync(id, StartOf("a"));
+
+        (await AppendAsync(await DecideAsync(id, Report) with { Group = null })).ShouldBeTrue();
+        (await LoadAsync(id))!.Group!.IsHeld.ShouldBeFalse();
+
+        (await RunAsync(id, StartOf("a"))).Group!.IsHeld.ShouldBeTrue();
+        (await RunAsync(id, Report)).Group!.IsHeld.ShouldBeFalse();
+    }
+
+    [Fact]
+    public async Task Erased_run_keeps_its_place_and_frees_the_group_with_its_result()
+    {
+        var (older, erased, newer) = (await ApprovedAsync(), await ApprovedAsync(), await ApprovedAsync());
+        await RunAsync(erased, StartOf("a"));
+        await RunAsync(erased, new ApprovalCommand.Erase(Some.Operator, "Requested"));
+        (await LoadAsync(newer))!.Group!.IsHeld.ShouldBeTrue();
+
+        await RunAsync(erased, Report);
+
+        (await LoadAsync(newer))!.Group!.IsHeld.ShouldBeFalse();
+        (await LoadAsync(older))!.SupersededBy().ShouldBe(erased);
+    }
+
+    [Fact]
+    public async Task Lift_does_not_list_a_superseded_approval()
+    {
+        var (older, started, newer) = (await ApprovedAsync(), await ApprovedAsync(), await ApprovedAsync());
+        await RunAsync(started, StartOf("a"));
+        var freeze = await Services.GetRequiredService<IFreezeStore>().FreezeAllAsync();
+
+        var lifted = await Services.GetRequiredService<IReadyRequests>().ReleasedByAsync(freeze, 10, default);
+
+        lifted.Items.Select(item => item.Id).ShouldBe([started, newer], ignoreOrder: true, $"{older} can no longer start");
+    }
+
+    [Fact]
+    public async Task Request_without_concurrency_has_no_group()
+    {
+        var id = await ApprovedAsync(concurrency: null);
+
+        (await RunAsync(id, StartOf("a"))).Group.ShouldBeNull();
+
+        (await Database.QueryAsync("SELECT key FROM start_groups")).ShouldBeEmpty();
+    }
+
+    private static ApprovalCommand.Start StartOf(string run) => new(Some.Requester, run) { ReportsResult = true };
+
+    /// <summary>Returns only when the database's clock has moved on, so that the next request is newer.</summary>
+    private async Task<Guid> ApprovedAsync(string? concurrency = "production")
+    {
+        var created = await RunAsync(Guid.CreateVersion7(), Some.Create(Some.Request(min: 1) with { Concurrency = concurrency }));
+        await RunAsync(created.Id, Some.Approve(Some.Ann));
+        await Eventually.Async(async () => await NowAsync() > created.CreatedAt);
+        return created.Id;
+    }
+}

@@ -1,0 +1,8 @@
+using Approvals.Storage.Tests.Support;
+
+namespace Approvals.Storage.Tests.Contract;
+
+public sealed class PostgresOrderTests : OrderContract
+{
+    protected override async Task<Database> NewDatabaseAsync() => await PostgresDatabaseOf.EmptyAsync();
+}
