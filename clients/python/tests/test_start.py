@@ -241,3 +241,34 @@ class CurrentServer(Starts):
             decision = gate.client.get(id).decision
             assert decision is not None
             self.assertEqual(decision.reason_code, "withdrawn")
+
+
+class Order(Starts):
+    def deployment(self) -> str:
+        request = CreateApproval(
+            self.title, policy=self.policy, concurrency="shop"
+        )
+        return people().approve(gate.client.create(request).id).id
+
+    def test_newer_run_waits_for_the_promised_result(self) -> None:
+        first = self.deployment()
+        gate.client.start(first, reports_result=True)
+        second = self.deployment()
+        refusal = self.refusal(second, timeout=0)
+        self.assertEqual(refusal.code, "in-progress")
+        self.assertIn(first, refusal.reason)
+
+        listener = Listener(
+            lambda _: gate.client.report_result(first, "succeeded")
+        )
+        log = logging.getLogger("approvals")
+        with mock.patch.object(log, "handlers", [listener]):
+            self.assertIsNotNone(gate.start(second).collected_at)
+
+    def test_older_request_does_not_start_after_a_newer_one(self) -> None:
+        older = self.deployment()
+        newer = gate.start(self.deployment()).id
+        self.assertEqual(self.refusal(older).code, "superseded")
+        with self.assertRaises(NotApproved) as checked:
+            gate.check(older)
+        self.assertIn(newer, checked.exception.reason)

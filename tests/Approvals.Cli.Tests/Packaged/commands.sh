@@ -51,6 +51,7 @@ cp output receipt.jws
 VARYING='iat|exp' check 0 receipt verify receipt.jws
 check 0 audit show "$id"
 check 0 template preview approval-requested --approval "$id" --part subject
+check 0 release "$id" --running "$id" --reason 'It has ended'
 check 0 revoke "$id" --reason Mistake
 check 14 wait "$id"
 

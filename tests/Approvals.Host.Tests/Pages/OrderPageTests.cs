@@ -1,0 +1,123 @@
+using Approvals.Host.Tests.Accounts;
+using Approvals.Host.Tests.Browser.Support;
+
+namespace Approvals.Host.Tests.Pages;
+
+/// <summary>The order of starts and the end of a hold on the pages, without JavaScript.</summary>
+[Trait("Tier", "Exhaustive")]
+public sealed class OrderPageTests : IAsyncLifetime
+{
+    private const long Hour = 3_600_000;
+
+    private static readonly string[] Approvers = ["user:ann@example.com"];
+
+    private LocalSite site = null!;
+    private BrowserClient olga = null!;
+    private BrowserClient ann = null!;
+
+    public async Task InitializeAsync()
+    {
+        site = await LocalSite.StartAsync("sqlite");
+        olga = await site.JoinAsync("olga@example.com", ["operator", "requester"]);
+        ann = await site.JoinAsync("ann@example.com");
+    }
+
+    public async Task DisposeAsync()
+    {
+        olga.Dispose();
+        ann.Dispose();
+        await site.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task Approver_sees_the_other_runs_and_releases_a_dead_one()
+    {
+        var body = new { title = "Deploy", approvers = Approvers, concurrency = "production" };
+        var old = await ApproveAsync(await AskAsync(body));
+        var dead = await ApproveAsync(await AskAsync(body));
+        (await olga.CallAsync(HttpMethod.Post, $"/api{dead}/start", new { reportsResult = true })).Status.ShouldBe(200);
+        var next = await AskAsync(body);
+        (await ann.TextAsync(old)).ShouldContain("A newer request in this concurrency group has started, so this one can't start.");
+        (await ann.TextAsync(dead)).ShouldNotContain("Waiting for another run");
+        (await ann.TextAsync(next)).ShouldContain("has not reported a result");
+        (await ann.TextAsync(next)).ShouldContain("Concurrency group: production");
+        foreach (var path in (string[])[old, "/history"])
+            (await ann.TextAsync(path)).ShouldMatch(@"Deploy\s*Superseded", path);
+        await ApproveAsync(next);
+        (await ann.TextAsync(next)).ShouldContain("Release that run");
+
+        var question = await ann.GetAsync(next + "/release");
+        var page = await LocalSite.FollowAsync(ann, await ann.SubmitAsync(question, next + "/release", ("reason", "The runner died")));
+
+        page.VisibleText().ShouldContain("released the run of request");
+        page.VisibleText().ShouldNotContain("Waiting for another run");
+    }
+
+    [Fact]
+    public async Task Superseded_request_does_not_promise_a_start_after_its_hold()
+    {
+        var rules = new { approvers = Approvers, shareConcurrency = true };
+        (await olga.CallAsync(HttpMethod.Put, "/api/policies/deploy", rules)).Status.ShouldBe(201);
+        var notBefore = TimeProvider.System.GetUtcNow().AddHours(8);
+        var scheduled = await AskAsync(new { title = "Build", policy = "deploy", concurrency = "shop", workflowId = "ci", notBefore });
+        (await ann.TextAsync(scheduled)).ShouldContain("stays on hold");
+        var hotfix = await ApproveAsync(await AskAsync(new { title = "Hotfix", policy = "deploy", concurrency = "shop" }));
+
+        (await olga.CallAsync(HttpMethod.Post, $"/api{hotfix}/start", new { reportsResult = true })).Status.ShouldBe(200);
+
+        var page = await ann.TextAsync(scheduled);
+        page.ShouldContain("this one can't start");
+        page.ShouldNotContain("stays on hold");
+    }
+
+    [Theory]
+    [InlineData(72, "will be rejected", "on hold until")]
+    [InlineData(0.5, "on hold until", "will be rejected")]
+    public async Task Page_names_only_what_comes_first_during_a_freeze(double hours, string first, string later)
+    {
+        var until = TimeProvider.System.GetUtcNow().AddHours(hours);
+        (await olga.CallAsync(HttpMethod.Post, "/api/freezes", new { reason = "Holidays", until })).Status.ShouldBe(201);
+        var request = await AskAsync(new { title = "Deploy", approvers = Approvers, validForMs = Hour, timeoutMs = 4 * Hour });
+
+        var before = await ann.TextAsync(request);
+        var after = await ann.TextAsync(await ApproveAsync(request));
+
+        before.ShouldContain(first);
+        before.ShouldNotContain(later);
+        after.ShouldContain(first);
+        // The timeline says what happened, including the end of the freeze.
+        after.ShouldNotContain("and is " + later);
+    }
+
+    [Fact]
+    public async Task Approver_sees_both_ends_of_a_start_window()
+    {
+        var day = FormattableString.Invariant($"{TimeProvider.System.GetUtcNow().AddDays(3):yyyy-MM-dd}");
+        var request = await AskAsync(new { title = "Migrate", approvers = Approvers, notBefore = day + "T21:00:00Z", validForMs = Hour });
+
+        foreach (var path in (string[])[request, "/", "/embed/cards/" + request["/approvals/".Length..]])
+            (await ann.TextAsync(path)).ShouldMatch("can start between .*21:00.* and .*22:00", path);
+    }
+
+    [Fact]
+    public async Task Deploy_template_shares_concurrency_and_its_validity_can_be_edited()
+    {
+        var editor = await olga.GetAsync("/new-policy?from=deploy");
+
+        var review = await olga.SubmitAsync(
+            editor, "/new-policy", ("requesters", "service:ci"), ("validFor", "4"), ("validForUnit", "days"), ("action", "review"));
+        (await olga.SubmitAsync(review, "/new-policy", ("action", "save"))).Status.ShouldBe(303);
+
+        var policy = (await olga.GetAsync("/api/policies/production-deploy")).Json;
+        (policy.GetProperty("validForMs").GetInt64(), policy.GetProperty("shareConcurrency").GetBoolean()).ShouldBe((96 * Hour, true));
+    }
+
+    private async Task<string> AskAsync(object body) =>
+        "/approvals/" + (await olga.CallAsync(HttpMethod.Post, "/api/approvals", body)).Json.GetProperty("id").GetString();
+
+    private async Task<string> ApproveAsync(string request)
+    {
+        (await ann.CallAsync(HttpMethod.Post, $"/api{request}/approve", new { })).Status.ShouldBe(200);
+        return request;
+    }
+}
