@@ -30,6 +30,8 @@ internal static class HeldRequests
             yield break;
         if (request.IsApproved && ledger.DecidedAt < request.NotBefore)
             yield return "The request was approved before its start time.";
+        if (request.IsApproved && request.IsAfterWindow(ledger.DecidedAt))
+            yield return "The request was approved after its start window.";
         if (request.IsApproved && request.NotBefore is not null && decision.Cause != Cause.Votes)
             yield return $"A request with a start time was approved with the cause {decision.Cause}.";
         if (ledger.ReadyCause is null)
@@ -48,6 +50,8 @@ internal static class HeldRequests
 
     private static IEnumerable<string> OfWaiting(World world, TrackedRequest request)
     {
+        if (request.IsPending && request.IsAfterWindow(world.Now))
+            yield return "The request is still pending after its start window.";
         if (!request.IsReady)
             yield break;
         var isHeld = world.IsFrozen(request) || world.Now < request.NotBefore;
@@ -64,7 +68,7 @@ internal static class HeldRequests
 
     private static bool IsStaleAt(TrackedRequest request, DateTimeOffset time)
     {
-        var since = request.NotBefore > request.Ledger.QualifiedAt ? request.NotBefore.Value : request.Ledger.QualifiedAt;
+        var since = request.NotBefore ?? request.Ledger.QualifiedAt;
         return (time - since).TotalMilliseconds >= request.Terms.ValidForMs;
     }
 }

@@ -2,10 +2,10 @@ using Approvals.Domain.Tests.Combinations.Simulation;
 
 namespace Approvals.Domain.Tests.Combinations.Invariants;
 
-/// <summary>An approval starts one run of its requester, only while it is valid and not frozen. The journal records that once.</summary>
+/// <summary>An approval starts one run of its requester, in order, while it is valid and not frozen. The journal records it once.</summary>
 internal static class OneStart
 {
-    public static IEnumerable<string> Check(World _, TrackedRequest request)
+    public static IEnumerable<string> Check(World world, TrackedRequest request)
     {
         var starts = request.Starts;
         if (starts.Exists(start => start.WasFrozen))
@@ -16,6 +16,12 @@ internal static class OneStart
             yield return "Someone other than the requester started the action.";
         if (starts.DistinctBy(start => start.Run).Count() > 1)
             yield return "Several runs started.";
+        if (starts.Exists(start => start.WasSuperseded) || request.WasRedeemedOutOfOrder)
+            yield return "The action started after a newer one of its group.";
+        if (starts.Exists(start => start.OverlapsRun))
+            yield return "The action started while another run held its group.";
+        if (world.Groups.Values.Any(group => group.Running.Any(running => running.Id == request.Id)) != request.HoldsGroup)
+            yield return "The product and the model disagree on whether the request holds its group.";
 
         var expected = starts is [{ IsBesideOlderNode: false }, ..] ? 1 : 0;
         var events = request.Ledger.Events.Count(recorded => recorded.Event is ApprovalEvent.Started);

@@ -45,10 +45,12 @@ internal static class ViewsAgree
         var read = world.Read(request);
         var current = StatusForPrograms(world, request, status);
         var isErased = request.Ledger.Has<ApprovalEvent.Erased>();
-        var isStartHeld = status is EffectiveStatus.Approved && !isErased && world.IsFrozen(request);
-        var verdict = StartRules.Judge(request.State, world.Snapshot, world.Now);
+        var isStartHeld = status is EffectiveStatus.Approved && !isErased && world.IsFrozen(request) && !world.IsSuperseded(request);
+        var hasSuccessor = world.HasSuccessor(request, request.Run);
+        var isInOrder = !hasSuccessor && world.RunningBeside(request, request.Run) is null;
+        var verdict = StartRules.Judge(read, world.Snapshot, world.Now);
         var requester = world.CallerOf(request.Submission.Requester);
-        var started = world.Try(request, new ApprovalCommand.Start(requester, request.Starts.FirstOrDefault()?.Run ?? "new"));
+        var started = world.Try(request, new ApprovalCommand.Start(requester, request.Run ?? "new"));
         var actions = AvailableActions.Of(read, Cast.Operator, world.Now);
         var voters = Cast.Names.Select(world.CallerOf);
         var redeemed = world.Try(request, Redemptions.Of(requester, "unused audience"));
@@ -57,27 +59,29 @@ internal static class ViewsAgree
         return
         [
             ("status", ApprovalView.StatusOf(request.State) == Enum.Parse<ApprovalStatus>(recorded)),
-            ("a read by ID", ApprovalView.ForProgram(request.State, world.Snapshot, world.Now).EffectiveStatus == current),
+            ("a read by ID", ApprovalView.ForProgram(read, world.Snapshot, world.Now).EffectiveStatus == current),
             ("a page", ApprovalView.Of(read, world.Now).EffectiveStatus == status),
             ("the verdict go", verdict is StartVerdict.Go == (current is EffectiveStatus.Approved)),
             ("the verdict wait", verdict is StartVerdict.Wait == (current is EffectiveStatus.Pending)),
-            ("starting", started.Refusal is null == verdict is StartVerdict.Go),
+            ("starting", started.Refusal is null == (verdict is StartVerdict.Go && isInOrder)),
             // A requester whose name was erased is refused like a stranger.
-            ("the refusal of a start", started.Refusal == verdict.Refusal || isErased),
+            ("the refusal of a start", started.Refusal == verdict.Refusal || isErased || IsRefusedByOrder()),
             ("startHold", (ApprovalView.Of(read, world.Now).StartHold is not null) == isStartHeld),
             ("the Approve button", voters.All(by => IsAsked(AvailableActions.Of(read, by, world.Now)) == request.Inbox.Lists(by))),
             ("the Cancel button", actions.Cancel.IsOpen == (status is EffectiveStatus.Pending)),
             ("the Revoke button", actions.RevokeApproval.IsOpen == (status is EffectiveStatus.Approved or EffectiveStatus.Expired)),
-            ("redeeming", redeemed.Changed == (isRedeemable && current is EffectiveStatus.Approved)),
+            ("redeeming", redeemed.Changed == (isRedeemable && !hasSuccessor && current is EffectiveStatus.Approved)),
             ("its allowance", AllowanceRow.Of(request.State).Count == 0 || status is EffectiveStatus.Approved or EffectiveStatus.Expired),
         ];
+
+        bool IsRefusedByOrder() => !isInOrder && started.Refusal?.Code == (hasSuccessor ? RefusalCode.Superseded : RefusalCode.InProgress);
 
         bool IsAsked(AvailableActions offered) => request.IsReady ? offered.Approve.IsOpen : offered.CanVote;
     }
 
     private static EffectiveStatus StatusForPrograms(World world, TrackedRequest request, EffectiveStatus status)
     {
-        if (request.IsApproved && request.Ledger.Has<ApprovalEvent.Erased>())
+        if (request.IsApproved && (request.Ledger.Has<ApprovalEvent.Erased>() || world.IsSuperseded(request)))
             return EffectiveStatus.Revoked;
         return status is EffectiveStatus.Approved && world.IsFrozen(request) ? EffectiveStatus.Pending : status;
     }

@@ -5,6 +5,10 @@ namespace Approvals.Domain.Tests.Combinations.Simulation;
 /// <summary>A start that the service allowed, with what the model knew at that moment.</summary>
 internal sealed record AllowedStart(Principal By, string Run, bool IsBesideOlderNode)
 {
+    public required bool WasSuperseded { get; init; }
+
+    public required bool OverlapsRun { get; init; }
+
     public bool WasFrozen { get; init; }
 
     /// <summary>True if the request was approved, and was not revoked, erased or expired.</summary>

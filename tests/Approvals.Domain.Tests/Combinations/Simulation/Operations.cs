@@ -48,8 +48,20 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
         new(4, next => next.Submit()),
     ];
 
+    private static readonly Operation[] WithOrder =
+    [
+        new(30, next => next.Deploy()),
+        new(15, next => next.Start()),
+        new(10, next => next.Release()),
+    ];
+
     /// <summary>Chosen for the whole history, because an allowance covers only requests with the same kind of credential.</summary>
     private readonly bool usesWorkloads = random.OneIn(3);
+
+    /// <summary>The order matters only if a group has several approvals, which other histories rarely reach.</summary>
+    private readonly bool hasDeployments = hasHolds && random.OneIn(6);
+
+    private readonly Queue<Func<Step>> planned = new();
 
     private int submitted;
     private int freezes;
@@ -58,11 +70,13 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
     {
         if (world.Requests.Count == 0)
             return random.OneIn(3) ? GoOutOfOffice() : Submit();
+        if (planned.TryDequeue(out var step))
+            return step();
         var hasPending = world.Requests.Exists(request => request.IsPending);
         var hasDecided = world.Requests.Exists(request => !request.IsPending);
         Operation[] choices = [.. General, .. hasPending ? WhilePending : [], .. hasDecided ? AfterDecision : []];
         if (hasHolds)
-            choices = [.. choices, .. WithHolds];
+            choices = [.. choices, .. WithHolds, .. hasDeployments ? WithOrder : []];
         var ticket = random.Next(choices.Sum(choice => choice.Weight));
         return choices.First(choice => (ticket -= choice.Weight) < 0).Create(this);
     }
@@ -114,6 +128,16 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
         return new Step(submission.ToString(), current => current.Submit(submission));
     }
 
+    /// <summary>Submits a request in the concurrency group, which the next step overrides.</summary>
+    private Step Deploy()
+    {
+        var requester = Cast.Requesters[random.OneIn(5) ? 1 : 0].Self;
+        var submission = new Submission(++submitted, requester, "deploy", 500) { Concurrency = "production" };
+        planned.Enqueue(() => Command(
+            world.Requests[^1], Cast.Operator.Self, "overrides", by => new ApprovalCommand.Override(by, Outcome.Approved, "Outage")));
+        return new Step(submission.ToString(), current => current.Submit(submission));
+    }
+
     private Submission InRun(Submission submission) => submission with
     {
         Run = WorkloadRun.All[random.OneIn(6) ? 2 : random.Next(2)],
@@ -162,9 +186,20 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
         var request = random.OneIn(5) ? random.Pick([.. world.Requests]) : Approved();
         var sender = random.OneIn(6) ? random.Pick(Cast.Names) : request.Submission.Requester;
         var run = random.OneIn(3) ? "b" : "a";
+        // Requests with the same key are one run, so deployments mostly use their own.
+        if (hasDeployments && !random.OneIn(3))
+            run += request.Submission.Number;
         var isBesideOlderNode = random.OneIn(4);
-        var text = $"{sender} starts run {run}{(isBesideOlderNode ? " beside an older node" : "")}";
-        return On(request, text, (current, found) => current.Start(found, sender, run, isBesideOlderNode));
+        var holds = !random.OneIn(3);
+        var text = $"{sender} starts run {run}{(holds ? " with a result" : "")}{(isBesideOlderNode ? " beside an older node" : "")}";
+        return On(request, text, (current, found) => current.Start(found, sender, run, isBesideOlderNode, holds));
+    }
+
+    private Step Release()
+    {
+        var request = random.Prefer(world.Requests, waiting => waiting.IsApproved && world.RunningBeside(waiting, waiting.Run) is not null);
+        var sender = Starter(request);
+        return On(request, $"{sender} releases the run in progress", (current, found) => current.Release(found, sender));
     }
 
     private Step ChangePolicy()
@@ -239,7 +274,9 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
 
     private Step Replace()
     {
-        var request = Pending();
+        var request = random.OneIn(2)
+            ? Pending()
+            : random.Prefer(world.Requests, offering => offering.IsPending && offering.State.Request.Allowance is not null);
         var from = world.CallerOf(random.Prefer(Cast.Users, request.State.Request.NamedInRules().Contains));
         var to = world.CallerOf(random.Pick(Cast.Users));
         var usesKey = random.OneIn(3);
@@ -282,7 +319,7 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
         var request = random.OneIn(4) ? random.Pick([.. world.Requests]) : Approved();
         var sender = random.OneIn(4) ? random.Pick(Cast.Names) : request.Submission.Requester;
         var outcome = random.OneIn(2) ? ResultOutcome.Succeeded : ResultOutcome.Failed;
-        return Command(request, sender, $"reports {outcome}", by => new ApprovalCommand.ReportResult(by, outcome) { Message = "Output" });
+        return On(request, $"{sender} reports {outcome}", (current, found) => current.Report(found, sender, outcome));
     }
 
     private Step Erase()

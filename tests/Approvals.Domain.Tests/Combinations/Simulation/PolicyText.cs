@@ -21,6 +21,7 @@ internal static class PolicyText
             policy.ValidForMs is { } valid ? $"valid for {Minutes(valid)}" : null,
             policy.AllowOverride == false ? "no overrides" : null,
             policy.ExcludeOwner == true ? "excludes the owner" : null,
+            policy.ShareConcurrency == true ? "shares concurrency" : null,
             policy.Allowance is null ? null : "offers an allowance",
             policy.RedeemCauses is { } causes ? $"redeems [{string.Join(' ', causes)}]" : null,
         ];

@@ -39,6 +39,7 @@ internal static class RandomPolicies
         RedeemCauses = random.Pick<string[]?>([null, null, ["votes"], ["votes", "override"]]),
         AllowOverride = !random.OneIn(8),
         ExcludeOwner = random.OneIn(3),
+        ShareConcurrency = random.OneIn(2),
     };
 
     private static StageSpec StageOf(Random random) => new(null, random.OneIn(4) ? [RuleOf(random), RuleOf(random)] : [RuleOf(random)])

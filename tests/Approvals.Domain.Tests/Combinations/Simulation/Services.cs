@@ -30,7 +30,11 @@ internal static class Services
         if (admission.Request is not { } admitted)
             return admission.Refusal?.Detail ?? admission.Errors.First().Value[0];
 
-        var request = new TrackedRequest(world.IdOf(submission.Number), submission, world.Policy) { NotBefore = notBefore };
+        var request = new TrackedRequest(world.IdOf(submission.Number), submission, world.Policy)
+        {
+            NotBefore = notBefore,
+            Group = StartGroupOf(submission, requester, world.Policy.Document),
+        };
         var create = new ApprovalCommand.Create(requester, admitted, MinimumPolicy.None);
         if (world.Try(request, create).After is Approval.Pending { Ready: null })
             create = create with { Allowance = UseAllowance(world, request.Id, admitted) };
@@ -98,6 +102,14 @@ internal static class Services
     private static KnownRights? RightsOf(World world, Principal name) => Cast.Names.Contains(name)
         ? new KnownRights(world.CallerOf(name).Groups.ToHashSet(), world.CallerOf(name).Roles, world.Now, IsDated: true)
         : null;
+
+    private static string? StartGroupOf(Submission submission, Caller requester, PolicyDocument policy)
+    {
+        if (submission.Concurrency is null)
+            return null;
+        var isShared = !submission.HasOwnRules && policy.ShareConcurrency == true;
+        return isShared ? submission.Concurrency : $"{submission.Concurrency} {requester.Name} {submission.HasOwnRules}";
+    }
 
     private static void SupersedeOlder(World world, TrackedRequest newer)
     {

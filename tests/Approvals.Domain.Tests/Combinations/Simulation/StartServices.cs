@@ -1,18 +1,26 @@
 using Approvals.Domain.Holds;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Reporting;
 
 namespace Approvals.Domain.Tests.Combinations.Simulation;
 
 /// <summary>Like <see cref="Services"/>, for starts.</summary>
 internal static class StartServices
 {
-    public static string? Start(this World world, TrackedRequest request, Principal sender, string run, bool isBesideOlderNode)
+    public static string? Start(
+        this World world, TrackedRequest request, Principal sender, string key, bool isBesideOlderNode, bool reportsResult)
     {
-        var command = new ApprovalCommand.Start(world.CallerOf(sender), run) { IsBesideOlderNode = isBesideOlderNode };
+        var run = $"{sender} {key}";
+        var command = new ApprovalCommand.Start(world.CallerOf(sender), run)
+        {
+            IsBesideOlderNode = isBesideOlderNode,
+            ReportsResult = reportsResult,
+        };
         var freezes = world.Fault == PlantedFault.StartIgnoresFreezes ? FreezeSet.None : world.Snapshot;
         // An entity applies due timers first, and those may need evidence.
         world.Send(request, new ApprovalCommand.RunDueTimers());
-        var result = Decider.Decide(request.Id, WithFault(world, request.State), command, world.Now, freezes: freezes);
+        var state = WithFault(world, world.WithGroup(request.State)!, run);
+        var result = Decider.Decide(request.Id, state, command, world.Now, freezes: freezes);
         if (result.Refusal is { } refusal)
             return refusal.Detail;
 
@@ -21,15 +29,47 @@ internal static class StartServices
         {
             WasFrozen = world.IsFrozen(request),
             WasValid = request.IsApproved && !isWithdrawn && !request.IsExpiredAt(world.Now),
+            WasSuperseded = world.HasSuccessor(request, run),
+            OverlapsRun = !isBesideOlderNode && world.RunningBeside(request, run) is not null,
         });
+        if (!isBesideOlderNode)
+            request.OrderedRuns.Add(run);
+        request.HoldsGroup |= reportsResult && !isBesideOlderNode && request.Group is not null;
         world.Save(request, result);
         return null;
     }
 
-    private static Approval WithFault(World world, Approval state) => (world.Fault, state) switch
+    public static string? Report(this World world, TrackedRequest request, Principal sender, ResultOutcome outcome)
+    {
+        var command = new ApprovalCommand.ReportResult(world.CallerOf(sender), outcome) { Message = "Output" };
+        var groups = world.Groups.ToList();
+        var refusal = world.Send(request, command).Refusal;
+        if (world.Fault == PlantedFault.ResultFreesNothing)
+            groups.ForEach(group => world.Groups[group.Key] = group.Value);
+        // A requester whose name was erased is refused like a stranger.
+        if (sender == request.Submission.Requester && refusal?.Code is not (RefusalCode.NotFound or RefusalCode.Forbidden))
+            request.HoldsGroup = false;
+        return refusal?.Detail;
+    }
+
+    public static string? Release(this World world, TrackedRequest waiting, Principal sender)
+    {
+        if (world.RunningBeside(waiting, waiting.Run) is not { } running)
+            return "No run is in progress.";
+        var result = world.Send(waiting, new ApprovalCommand.ReleaseRun(world.CallerOf(sender), running.Id, "It died"));
+        foreach (var peer in world.PeersOf(waiting).Where(peer => result.Refusal is null && peer.Run == running.Run))
+            peer.HoldsGroup = false;
+        return result.Refusal?.Detail;
+    }
+
+    private static Approval WithFault(World world, Approval state, string run) => (world.Fault, state) switch
     {
         (PlantedFault.StartIgnoresRevocation, Approval.Decided decided) => decided with { Revocation = null },
         (PlantedFault.StartIgnoresOtherRuns, Approval.Decided decided) => decided with { CollectedBy = null },
+        (PlantedFault.StartIgnoresNewerRuns, { Group: { } group }) =>
+            state with { Group = group with { Newest = null, NewestOfOtherRun = null } },
+        (PlantedFault.StartIgnoresRunInProgress, { Group: { } group }) =>
+            state with { Group = group with { Running = [.. group.Running.Select(running => running with { Run = run })] } },
         _ => state,
     };
 }

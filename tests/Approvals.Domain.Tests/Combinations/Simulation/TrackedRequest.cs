@@ -44,6 +44,19 @@ internal sealed class TrackedRequest(Guid id, Submission submission, NamedPolicy
     /// <summary>Every start that the service has allowed, including repeats.</summary>
     public List<AllowedStart> Starts { get; } = [];
 
+    /// <summary>The run that has the approval; null before the first start.</summary>
+    public string? Run => Starts.FirstOrDefault()?.Run;
+
+    /// <summary>Identifies the concurrency group; null if there is none.</summary>
+    public string? Group { get; init; }
+
+    /// <summary>The runs whose start or redemption counts for the order.</summary>
+    public HashSet<string> OrderedRuns { get; } = new(StringComparer.Ordinal);
+
+    public bool HoldsGroup { get; set; }
+
+    public bool WasRedeemedOutOfOrder { get; set; }
+
     public bool IsCollected => Starts.Count > 0;
 
     public bool IsReady => IsPending && Ledger.ReadyCause is not null;
@@ -52,5 +65,8 @@ internal sealed class TrackedRequest(Guid id, Submission submission, NamedPolicy
 
     public bool IsApproved => Ledger.Decision?.Outcome == Outcome.Approved;
 
-    public bool IsExpiredAt(DateTimeOffset now) => IsApproved && (now - Ledger.DecidedAt).TotalMilliseconds >= Terms.ValidForMs;
+    public bool IsExpiredAt(DateTimeOffset now) =>
+        IsApproved && ((now - Ledger.DecidedAt).TotalMilliseconds >= Terms.ValidForMs || IsAfterWindow(now));
+
+    public bool IsAfterWindow(DateTimeOffset time) => (time - NotBefore)?.TotalMilliseconds >= Terms.ValidForMs;
 }

@@ -3,6 +3,7 @@ using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.OutOfOffice;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Silence;
+using Approvals.Domain.Starting;
 using Approvals.Domain.Timers;
 
 namespace Approvals.Domain.Tests.Combinations.Simulation;
@@ -32,13 +33,27 @@ internal sealed class World(int seed, PolicyDocument policy)
     /// <summary>The same freezes as the product sees them.</summary>
     public FreezeSet Snapshot { get; set; } = FreezeSet.None;
 
+    /// <summary>The product's concurrency groups, by key. Invariants judge by <see cref="ModelOrder"/>.</summary>
+    public Dictionary<string, StartGroup> Groups { get; } = new(StringComparer.Ordinal);
+
     public PlantedFault Fault { get; init; }
 
     public bool IsFrozen(TrackedRequest request) =>
         Freezes.Exists(freeze => freeze.Covers(request, Now)) && request.Ledger.Decision?.Cause != Cause.Override;
 
     /// <summary>The state that a read by ID returns.</summary>
-    public Approval Read(TrackedRequest request) => request.State.Under(Snapshot);
+    public Approval Read(TrackedRequest request) => WithGroup(request.State)!.Under(Snapshot);
+
+    /// <summary>Adds the concurrency group, as the storage does.</summary>
+    public Approval? WithGroup(Approval? state)
+    {
+        if (state is null || !GroupKey.MayApplyTo(state))
+            return state;
+        var group = GroupKey.Of(state.Request) is { } key
+            ? Groups.GetValueOrDefault(key) ?? new StartGroup(key)
+            : Groups.Values.FirstOrDefault(held => held.Running.Any(running => running.Id == state.Id));
+        return state with { Group = group };
+    }
 
     public Caller CallerOf(Principal name) => callers[name];
 
@@ -77,7 +92,7 @@ internal sealed class World(int seed, PolicyDocument policy)
     {
         var evidence = SilenceRule.IsDue(request.State, Now) ? Evidence() : null;
         var freezes = Fault == PlantedFault.DecisionIgnoresFreezes ? FreezeSet.None : Snapshot;
-        return Decider.Decide(request.Id, request.State, command, Now, evidence: evidence, freezes: freezes);
+        return Decider.Decide(request.Id, WithGroup(request.State), command, Now, evidence: evidence, freezes: freezes);
     }
 
     /// <summary>Decides and commits a command, as an entity does.</summary>
@@ -91,11 +106,15 @@ internal sealed class World(int seed, PolicyDocument policy)
 
     public void Save(TrackedRequest request, DecisionResult result)
     {
+        if (result.Group is { } group)
+            Groups[group.Key] = group;
         if (result.Events.Count == 0 && result.Start is null)
             return;
         Commits.Add(new Commit(request, request.State, result) { WasFrozen = IsFrozen(request) });
         request.Inbox.Write(request.State, result);
-        request.State = result.After!;
+        request.State = result.After! with { Group = null };
+        if (result.Events.Any(recorded => recorded.Event is ApprovalEvent.Redeemed))
+            this.RecordRedemption(request);
         foreach (var recorded in result.Events)
             request.Ledger.Record(recorded, Commits.Count, CallerOf);
     }
