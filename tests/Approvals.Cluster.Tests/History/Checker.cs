@@ -12,7 +12,7 @@ internal static class Checker
         ChainCheck.Breaches, EndingCheck.Breaches, JustificationCheck.Breaches, DeadlineCheck.Breaches, ContentCheck.Breaches, OriginCheck.Breaches,
         AcknowledgementCheck.Breaches, RefusalCheck.Breaches, KeyCheck.Breaches, ReadCheck.Breaches, WaiterCheck.Breaches,
         PolicyVersionCheck.Breaches, RoutingCheck.Breaches, AllowanceCheck.Breaches, TokenCheck.Breaches, ResultCheck.Breaches,
-        InputCheck.Breaches, TimeoutCheck.Breaches, HoldCheck.Breaches, StartCheck.Breaches,
+        InputCheck.Breaches, TimeoutCheck.Breaches, HoldCheck.Breaches, StartCheck.Breaches, OrderCheck.Breaches,
     ];
 
     public static IReadOnlyList<string> Check(CheckedRun run) => [.. Checks.SelectMany(check => check(run))];

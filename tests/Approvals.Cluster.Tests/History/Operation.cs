@@ -20,7 +20,8 @@ internal sealed record Operation
 
     /// <summary>
     /// The label of a create or a policy version, the text of a comment, the delegate of a delegation, the outcome of an override, the uses
-    /// that a vote grants, the audience of a token, the message of a result, the policy of a freeze, or the key of a lifted freeze.
+    /// that a vote grants, the audience of a token, the message of a result, the policy of a freeze, the key of a lifted freeze, or the
+    /// request whose run is released.
     /// </summary>
     public string? Argument { get; init; }
 
@@ -58,6 +59,9 @@ internal sealed record Operation
 
     /// <summary>The ID of the freeze in the response.</summary>
     public Guid? Freeze { get; init; }
+
+    /// <summary>The request whose run a refused start waits for.</summary>
+    public Guid? Running { get; init; }
 
     /// <summary>True if a worker that reads this response before a job or a retry would start it.</summary>
     public bool AllowsStart { get; init; }

@@ -34,6 +34,9 @@ internal sealed class OperationReport(CheckedRun run)
         ("starts refused after another run", Starts((start, _) => start.Code == "already-collected")),
         ("starts refused after a revocation", Starts((start, _) => start.Code == "revoked")),
         ("starts refused during a freeze", Starts((start, _) => start.Code == "frozen")),
+        ("starts refused during another run", Starts((start, _) => start.Code == "in-progress")),
+        ("starts refused after a newer run", Starts((start, _) => start.Code == "superseded")),
+        ("dead runs released", Requests(replay => replay.EventsOf("run-released").Any())),
         ("starts that raced a revocation on another node", Starts(RacedRevocation)),
         ("uses refused during a freeze", run => run.History.Operations.Count(operation => operation.Code == "frozen")),
     ];

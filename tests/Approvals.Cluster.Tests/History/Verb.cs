@@ -22,6 +22,7 @@ internal enum Verb
     Exempt,
     Collect,
     Start,
+    ReleaseRun,
     Read,
 
     /// <summary>One long-polling request.</summary>

@@ -39,6 +39,11 @@ internal sealed class LoadClients
             var holds = new HoldClient(number, users, recording, new Random(seed + number), stop.Token);
             this.clients.Add(AfterAsync(signedIn, holds.RunAsync));
         }
+
+        if (policyClients == 0)
+            return;
+        var order = new OrderClient(users, new RecordingClient(recorder, chooseEndpoint, Random.Shared), stop.Token);
+        this.clients.Add(AfterAsync(signedIn, order.RunAsync));
     }
 
     public Waiters Waiters { get; }

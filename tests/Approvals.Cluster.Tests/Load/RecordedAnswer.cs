@@ -25,6 +25,8 @@ internal static class RecordedAnswer
             return ended with { TokenId = Text(JsonElement.Parse(Base64Url.DecodeFromChars(token.Split('.')[1])), "jti") };
         if (status == 204 && answer.Headers.ETag is { } tag)
             return ended with { Version = int.Parse(tag.Tag.Trim('"'), CultureInfo.InvariantCulture), Seen = "pending" };
+        if (code == "in-progress")
+            ended = ended with { Running = body?.GetProperty("running").GetGuid() };
         if (Approval(body) is not { } approval)
             return ended;
         return ended with

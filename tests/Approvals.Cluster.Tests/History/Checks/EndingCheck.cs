@@ -6,7 +6,7 @@ namespace Approvals.Cluster.Tests.History.Checks;
 internal static class EndingCheck
 {
     private static readonly string[] OnlyWhenApproved =
-        ["started", "redeemed", "revoked", "result-reported", "allowance-used", "allowance-ended"];
+        ["started", "run-released", "redeemed", "revoked", "result-reported", "allowance-used", "allowance-ended"];
     private static readonly string[] AfterDecision = ["decided", "commented", "erased", "exempted", .. OnlyWhenApproved];
 
     public static IEnumerable<string> Breaches(CheckedRun run) => run.Replays.SelectMany(entry => Of(entry.Key, entry.Value));

@@ -51,6 +51,7 @@ internal static class OriginCheck
         "allowance-ended" => (Verb.EndAllowance, replayedEvent.Actor!, null),
         "redeemed" => (Verb.Redeem, replayedEvent.Actor!, replayedEvent.Redemption("audience")),
         "exempted" => (Verb.Exempt, replayedEvent.Actor!, null),
+        "run-released" => (Verb.ReleaseRun, replayedEvent.Actor!, replayedEvent.Text("running")),
         "revoked" => (Verb.RevokeApproval, replayedEvent.Actor!, null),
         "result-reported" => (Verb.ReportResult, replayedEvent.Actor!, replayedEvent.Text("message")),
         _ => (Verb.Read, replayedEvent.Actor!, null),

@@ -54,6 +54,8 @@ internal static class RefusalCheck
             // No policy of the load lets an approval expire, so only a revocation explains this refusal.
             "expired" => operation.Verb is Verb.Redeem or Verb.Collect && CameAfterRevocation(operation, replay, others),
             "revoked" => operation.Verb == Verb.Start && CameAfterRevocation(operation, replay, others),
+            // OrderCheck compares these with the other requests of the group.
+            "superseded" or "in-progress" => OrderCheck.GroupOf(replay) is not null,
             "already-collected" => StartCheck.IsStart(operation) && others.Any(other =>
                 StartCheck.IsStart(other) && other.Key != operation.Key && other.End != End.Fail && other.Invoked < operation.Completed),
             _ => false,
