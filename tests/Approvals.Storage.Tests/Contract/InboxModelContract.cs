@@ -96,8 +96,8 @@ public abstract class InboxModelContract : JournalContract
             // A start without an event keeps the hash of the previous state.
             var after = result.After! with { HeadHash = chained?.HeadHash ?? "" };
             var entry = JournalEntryFactory.Create(request.Id, chained, [result with { After = after }], null);
-            // Histories have their own clock and freezes, so the database must not compare them with the real ones.
-            (await AppendAsync(entry with { NotBefore = null, NotAfter = null, FreezeChanges = null })).ShouldBeTrue();
+            // Histories have their own clock, freezes and concurrency groups, so the database must not compare them with the real ones.
+            (await AppendAsync(entry with { NotBefore = null, NotAfter = null, FreezeChanges = null, Group = null })).ShouldBeTrue();
             headHashes[request.Id] = entry.After.HeadHash;
         }
     }
