@@ -63,7 +63,7 @@ public sealed record PolicyDocument : RequestTerms
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public long? MaxSignInAgeMs { get; init; }
 
-    /// <summary>If true, all requests with the same <c>concurrency</c> start in one order, whoever made them and in whichever workflow.</summary>
+    /// <summary>If true, requests with the same <c>concurrency</c> start in one order, across requesters and workflows.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? ShareConcurrency { get; init; }
 
