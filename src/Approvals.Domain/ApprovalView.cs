@@ -93,6 +93,10 @@ public sealed record ApprovalView
     /// <summary>The requester's own id for the job that waits; null if there is none.</summary>
     public required string? JobId { get; init; }
 
+    /// <summary>What a workflow runs under the approval. Omitted if the request has none, and in lists.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Execution? Execution { get; init; }
+
     /// <summary>Values by key, by which lists can be filtered.</summary>
     public required IReadOnlyDictionary<string, string> Tags { get; init; }
 
@@ -284,6 +288,7 @@ public sealed record ApprovalView
             ContextHash = request.ContextHash,
             WorkflowId = request.WorkflowId,
             JobId = request.JobId,
+            Execution = request.Execution,
             Tags = request.Tags,
             Requester = request.Requester,
             Initiator = request.StartedBy,
@@ -347,6 +352,7 @@ public sealed record ApprovalView
             Comments = null,
             Context = omitsContext ? null : view.Context,
             ContextOmitted = omitsContext,
+            Execution = null,
             Votes = omitsRemarks ? [.. view.Votes.Select(vote => vote with { Reason = null, Comment = null, Inputs = null })] : view.Votes,
             Delegations = omitsRemarks ? [.. view.Delegations.Select(delegation => delegation with { Reason = null })] : view.Delegations,
             RemarksOmitted = omitsRemarks,

@@ -27,6 +27,7 @@ public static class Eraser
             {
                 Title = Placeholder,
                 Description = null,
+                Execution = null,
                 Context = RawJson.EmptyObject,
                 Routing = approval.Request.Routing?.WithoutValues(),
                 Workload = approval.Request.Workload is { } workload

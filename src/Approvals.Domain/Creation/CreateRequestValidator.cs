@@ -40,6 +40,9 @@ public static class CreateRequestValidator
         // An outsider's run can have the subject of a run for which people granted an allowance.
         if (request.Workload?.OutsiderEvent is not null && policy is not null)
             request = request with { Allowance = null };
+        // The terms are removed, so that a node that does not know the field asks people too.
+        if (request.Execution?.HasOutdatedOutputs == true)
+            request = request with { AutoApprove = null, Allowance = null };
         // A request with a start time needs votes, and those votes are for that time only.
         if (request.NotBefore is not null)
             request = request with { Allowance = null, WindowEnd = errors.Any ? null : WindowEndOf(request) };
@@ -79,6 +82,7 @@ public static class CreateRequestValidator
             ContextHash = HashOf(errors, context),
             WorkflowId = draft.WorkflowId,
             JobId = draft.JobId,
+            Execution = draft.Execution,
             Tags = Tags(errors, draft),
             Requester = requester,
             Stages = PolicySpecReader.Stages(errors, draft),
@@ -166,6 +170,7 @@ public static class CreateRequestValidator
         TextRules.OneLine(errors, "callback", request.Callback, TextRules.MaxId);
         WebAddress.Check(errors, "link", request.Link, MaxLink);
         ConditionSpecReader.Check(errors, request);
+        ExecutionCheck.Check(errors, request.Execution);
     }
 
     private static string HashOf(ValidationErrors errors, RawJson context)

@@ -50,6 +50,7 @@ public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset Crea
             Title = original.Title,
             Context = original.Context,
             WorkflowId = original.WorkflowId,
+            Execution = original.Execution,
             NotBefore = original.NotBefore?.ToString("O", CultureInfo.InvariantCulture),
             ValidForMs = original.HasOwnValidity ? original.ValidForMs : null,
             Initiator = original.Initiator?.Text,

@@ -33,6 +33,10 @@ public sealed record ApprovalRequest
     /// <summary>The requester's own id for the job that waits.</summary>
     public string? JobId { get; init; }
 
+    /// <summary>Null unless a workflow of version 0.6.0 or later runs commands under the approval.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Execution? Execution { get; init; }
+
     /// <summary>At most <c>CreateRequestValidator.MaxTags</c>, by which lists can be filtered.</summary>
     public IReadOnlyDictionary<string, string> Tags { get; init; } = ReadOnlyDictionary<string, string>.Empty;
 

@@ -20,6 +20,8 @@ public sealed record CreateApprovalRequest : RequestTerms
 
     public string? JobId { get; init; }
 
+    public Execution? Execution { get; init; }
+
     public IReadOnlyDictionary<string, string?>? Tags { get; init; }
 
     public string? Priority { get; init; }

@@ -66,6 +66,7 @@ internal sealed class DraftTrials(IApprovalReader reader, CreatePreviewService p
             Title = past.Request.Title,
             Context = past.Request.Context,
             WorkflowId = past.Request.WorkflowId,
+            Execution = past.Request.Execution,
             Initiator = past.Request.Initiator?.Text,
             AlsoStartedBy = past.Request.AlsoStartedBy?.Select(name => name.Text).ToList(),
         };

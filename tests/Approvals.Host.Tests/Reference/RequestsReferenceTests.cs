@@ -27,6 +27,9 @@ public sealed class RequestsReferenceTests
             "The [named policy](../rules/policies.md) to apply. If only one policy lists the requester, that policy is the default."),
         ("initiator", "The user on whose behalf a service creates the request, as `user:NAME`. Like the requester, the initiator cannot vote."),
         ("alsoStartedBy", "Up to 10 more `user:NAME` values for people who started the run. They cannot vote, and gain no access."),
+        ("execution", "Set by [workflows](../integrate/client.md#what-an-approval-covers): up to 100 each of `commands` (`jobId` and "
+            + "`command`), `changedFiles` and `interruptedJobs`, and the number of `moreChangedFiles`. The last three cause warnings. "
+            + "With changed files, `contextHasOutputs: true` turns off auto-approval and allowances."),
         ("concurrency", "What the action changes, such as `shop-production`. Requests with the same value "
             + "[start in order](../integrate/integrations.md#deploy-in-order). One that `autoReject` rejects replaces no other."),
         ("approvers", "The users, groups and services that can vote, such as `group:security`. Defaults to any user with the approver role."),

@@ -12,6 +12,7 @@ internal static class ApprovalWithoutVotes
         var passesAutoReject = (request.Terms.AutoReject ?? []).All(rule => request.Submission.Meets(rule!.When!) == false);
         return RequirementsOf(world, request, decision)
             .Append((IsMet: passesAutoReject, Fault: "an autoReject rule is true or unknown"))
+            .Append((IsMet: decision.Cause == Cause.Timeout || !request.Submission.HasOutdatedOutputs, Fault: "its values are outdated"))
             .Where(requirement => !requirement.IsMet)
             .Select(requirement => $"The request was approved with the cause {decision.Cause}, although {requirement.Fault}.");
     }

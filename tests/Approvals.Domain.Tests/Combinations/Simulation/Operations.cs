@@ -121,6 +121,7 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
             Owner = !requester.IsUser && random.OneIn(3) ? random.Pick(Cast.Users) : null,
             Concurrency = random.OneIn(2) ? "production" : null,
             HasOwnRules = random.OneIn(8),
+            HasOutdatedOutputs = !hasHolds && submitted % 5 == 4,
             StartsInMinutes = hasHolds && random.OneIn(5) ? random.Pick([5, 15, 45]) : null,
         };
         if (usesWorkloads && !requester.IsUser && !random.OneIn(5))

@@ -40,6 +40,9 @@ internal sealed record Submission(int Number, Principal Requester, string Tool, 
     /// <summary>True if the person behind the request is a lead at its creation, whether or not that person is verified.</summary>
     public bool IsByLead => Number % 2 == 0;
 
+    /// <summary>True if a workflow asks again, because files have changed since a job computed the amount.</summary>
+    public bool HasOutdatedOutputs { get; init; }
+
     /// <summary>Evaluates a condition from <see cref="RandomPolicies"/> without the product's evaluator. Null means unknown.</summary>
     public bool? Meets(Condition condition)
     {
@@ -59,6 +62,7 @@ internal sealed record Submission(int Number, Principal Requester, string Tool, 
             Initiator = Initiator?.Text,
             AlsoStartedBy = OtherStarter is null ? null : [OtherStarter.Text],
             Concurrency = Concurrency,
+            Execution = HasOutdatedOutputs ? new Execution { ChangedFiles = ["model.pt"], ContextHasOutputs = true } : null,
         };
         return !HasOwnRules ? draft with { Policy = policy } : draft with
         {
@@ -83,5 +87,6 @@ internal sealed record Submission(int Number, Principal Requester, string Tool, 
         + (Actor is null ? "" : $", with the {(IsActorKnown ? "known" : "unknown")} actor {Actor}")
         + (Concurrency is null ? "" : $", concurrency {Concurrency}")
         + (StartsInMinutes is null ? "" : $", to start in {StartsInMinutes} min")
+        + (HasOutdatedOutputs ? ", after its files changed" : "")
         + (HasOwnRules ? ", with the policy's rules as its own" : "");
 }
