@@ -3,6 +3,7 @@ using Approvals.Domain.Conditions;
 using Approvals.Domain.Context;
 using Approvals.Domain.Requests;
 using Approvals.Facts.Artifacts;
+using Approvals.Facts.Notices;
 using Approvals.Facts.Readers;
 using Approvals.Facts.Secrets;
 using Approvals.Facts.Verification;
@@ -35,6 +36,7 @@ public sealed class RequestFacts
         var mismatches = Verified is null ? [] : ClaimMismatches.WarningsOf(masked, context, Verified, found, cancellationToken);
         if (Verified is not null && masked.Workload!.OutsiderEvent is { } start)
             mismatches = [$"Outsiders can start this run. Its event is {start}, so it may run unreviewed code.", .. mismatches];
+        mismatches = [.. ExecutionFacts.WarningsOf(masked), .. mismatches];
         Warnings = VerifiedLookalikes.AreIn(masked, Highlights, Values) ? [.. mismatches, VerifiedLookalikes.Warning] : mismatches;
     }
 

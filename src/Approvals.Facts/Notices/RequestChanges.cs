@@ -29,6 +29,7 @@ public sealed class RequestChanges
             others.Add("the description");
         if (approval.Request.ContextHash != earlier.Request.ContextHash)
             CompareContexts(approval, earlier, cancellationToken);
+        CompareExecutions(approval.Request, earlier.Request);
         if (RunIdentity.DescribeChange(approval.Request, earlier.Request) is { } run)
             others.Add(run);
     }
@@ -48,6 +49,14 @@ public sealed class RequestChanges
         var label = artifacts.Count > 0 ? "Also changed" : "Changed since then";
         if (others.Count > 0)
             yield return $"{label}: {string.Join(", ", others)}.";
+    }
+
+    private void CompareExecutions(ApprovalRequest request, ApprovalRequest earlier)
+    {
+        if (ExecutionFacts.HaveOtherCommands(request, earlier))
+            artifacts.Add(new ChangedText("", "commands", ExecutionFacts.CommandsOf(earlier), ExecutionFacts.CommandsOf(request)));
+        if (ExecutionFacts.HaveOtherFiles(request, earlier))
+            others.Add("the pinned files");
     }
 
     private void CompareContexts(Approval approval, Approval earlier, CancellationToken cancellationToken)

@@ -162,7 +162,8 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     private bool IsIdentical(Approval other) =>
         other.Request.ContextHash == approval.Request.ContextHash && HasSameOrigin(other)
         && (other.Request.Title == approval.Request.Title || approval.Request.Context.Parse().Members().Any())
-        && RunIdentity.DescribeChange(approval.Request, other.Request) is null;
+        && RunIdentity.DescribeChange(approval.Request, other.Request) is null
+        && !ExecutionFacts.Differ(approval.Request, other.Request);
 
     /// <summary>Unless the context has a command, the title and the description can be what distinguishes two actions.</summary>
     private bool IsSameAction(Approval other)

@@ -28,6 +28,8 @@ public sealed record ApproveOffer(string? Omission)
             missing.Add("the verified facts");
         if (content.Artifacts.Any(fact => fact.Artifact.HasUnshownCode))
             missing.Add("a script or input of the command");
+        if (content.HasChangedFiles)
+            missing.Add("what changed in the pinned files");
         if (description > 0)
             missing.Add(Quantity.Of(description, "character") + " of the description");
         if (artifacts > 0)

@@ -34,6 +34,7 @@ public sealed class RequestContent
         Notes = [.. StartTimeOf(request, zone), .. noticeTexts[false].Select(text => Note("Note", text))];
         Description = description.Visible;
         HasTarget = request.Administration?.Target is not null;
+        HasChangedFiles = request.Execution?.HasChangedFiles == true;
         HasForm = request.Form is not null;
         PairedValues = [.. Facts.Highlights.Select(highlight => PairedValueOf(highlight, masked)).OfType<ArtifactFact>()];
         Artifacts = [.. Facts.AllArtifacts, .. PairedValues];
@@ -63,6 +64,9 @@ public sealed class RequestContent
 
     /// <summary>True for an override or a replacement. Only its own page shows the request that it is about.</summary>
     public bool HasTarget { get; }
+
+    /// <summary>True if a workflow asks again because pinned files have changed.</summary>
+    public bool HasChangedFiles { get; }
 
     /// <summary>True if a form gives values their labels or formats.</summary>
     public bool HasForm { get; }

@@ -4,6 +4,7 @@ using System.Text;
 using Approvals.Common.Text;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Routing;
+using Approvals.Facts.Notices;
 using Approvals.Facts.Verification;
 
 namespace Approvals.Facts.Offers;
@@ -41,7 +42,7 @@ public static class RequestWarnings
         if (request.Context.Text.Length < SmallestCached)
             return Of(RequestFacts.Of(request, cancellationToken));
         var inputs = string.Join('\n', request.Highlights ?? []) + request.Context.Text + request.Workload
-            + VerifiedLookalikes.TextOf(request);
+            + VerifiedLookalikes.TextOf(request) + string.Concat(ExecutionFacts.WarningsOf(request));
         if (Cache.Count >= MostCached)
             Cache.Clear();
         return Cache.GetOrAdd(
