@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Approvals.Client.Pins;
 using Microsoft.Win32.SafeHandles;
 
 namespace Approvals.Cli.Arguments;
@@ -47,8 +48,6 @@ internal sealed class PinnedFiles
         pins.Add(new Pin(name, length, sha256, open));
         return sha256;
     }
-
-    public bool Contains(string path) => pins.Exists(pin => Path.GetFullPath(pin.Path) == Path.GetFullPath(path));
 
     /// <summary>
     /// Compares each file with its pin. A repeated call is fast, because it skips a large file whose size and modification time are the

@@ -30,9 +30,9 @@ internal sealed record RequestAdditions(string DefaultTitle, JsonObject Members,
         return JsonElement.Parse(JsonText.Of(context));
     }
 
-    /// <summary>Whether a stored context has exactly these members.</summary>
-    public bool AreIn(JsonElement? stored) =>
+    /// <summary>Whether a stored context has these members, except those that may differ in it.</summary>
+    public bool AreIn(JsonElement? stored, Func<string, JsonElement, bool> mayDiffer) =>
         stored is { ValueKind: JsonValueKind.Object } json
         && JsonObject.Create(json) is { } context
-        && Members.All(member => JsonNode.DeepEquals(member.Value, context[member.Key]));
+        && Members.All(member => mayDiffer(member.Key, json) || JsonNode.DeepEquals(member.Value, context[member.Key]));
 }

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Approvals.Agents.Hooks;
 using Approvals.Cli.Arguments;
-using Approvals.Cli.Pins;
 using Approvals.Cli.Pins.Files;
+using Approvals.Client.Pins;
 using Approvals.Common.Json;
 
 namespace Approvals.Cli.Hooks;
@@ -22,8 +22,7 @@ internal static class ShellCallScripts
         var inner = DirectoryMembers.Select(name => call.Arguments.Member(name).AsString()).FirstOrDefault(path => path is not null);
         var directory = Path.Combine(call.Folder ?? "", inner ?? "");
         var files = CommandMembers.SelectMany(name => CommandsIn(name, call.Arguments.Member(name)))
-            .SelectMany(command => CommandScan.Of(command, environment, directory))
-            .Where(file => file.IsScript || FileKinds.IsSql(file.Path))
+            .SelectMany(command => CommandScan.CodeOf(command, environment, directory))
             .Select(Shown)
             .ToList();
         if (files.Count == 0)

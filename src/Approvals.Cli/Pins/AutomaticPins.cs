@@ -1,79 +1,87 @@
 using System.Security.Cryptography;
 using System.Text;
-using Approvals.Cli.Arguments;
 using Approvals.Cli.Pins.Files;
+using Approvals.Client.Pins;
 using Approvals.Common.Checkouts;
 using Approvals.Common.Shell;
+using static Approvals.Client.Pins.PinSet;
 
 namespace Approvals.Cli.Pins;
 
-/// <summary>Pins the files that commands name, the files beside them, and their Git checkouts. The digests stay on this machine.</summary>
-/// <param name="scan">Finds the files that the commands name.</param>
-internal sealed class AutomaticPins(Func<List<UsedFile>> scan, FileChoices choices, Git git)
+/// <summary>Pins what commands name, the files beside their scripts, and their Git checkouts. The digests stay on this machine.</summary>
+internal sealed class AutomaticPins
 {
-    private const int MostListed = 100;
     private const int MostNamed = 10;
 
-    private static readonly TimeSpan LongestRead = TimeSpan.FromSeconds(20);
+    private readonly Func<List<UsedFile>> scan;
+    private readonly FileChoices choices;
 
-    private readonly List<Checkout> checkouts = [];
-    private readonly List<string> warnings = [];
+    /// <summary>Also exempts the databases that the commands name, from their checkout and from named directories.</summary>
+    private readonly FileChoices withDatabases;
 
-    public List<UsedFile> Files { get; } = scan();
+    /// <param name="scan">Finds the files that the commands name.</param>
+    public AutomaticPins(Func<List<UsedFile>> scan, FileChoices choices, Git git)
+    {
+        this.scan = scan;
+        this.choices = choices;
+        Files = scan().ConvertAll(file =>
+            choices.IsPinned(file.Path) && Path.Exists(file.Path) ? file with { UnpinnedReason = null } : file);
+        var databases = Files.Where(file => file.UnpinnedReason == FileKinds.Database).Select(file => file.Path);
+        withDatabases = choices with { Written = [.. choices.Written, .. databases.SelectMany(FileKinds.PartsOfDatabase)] };
+        Checkouts = new CheckoutPins(withDatabases, git);
+    }
+
+    public List<UsedFile> Files { get; }
+
+    public CheckoutPins Checkouts { get; }
+
+    /// <summary>False if the caller hashes the single files that <c>--pin</c> names.</summary>
+    public bool HashesPinnedFiles { get; init; } = true;
 
     /// <summary>The digests by the path from the working directory. A key that ends with a slash has the commit of a checkout.</summary>
-    public SortedDictionary<string, string> Digests { get; private set; } = new(StringComparer.Ordinal);
+    public Dictionary<string, string> Digests { get; private set; } = new(StringComparer.Ordinal);
 
     /// <summary>The patterns of the pinned files that no command names.</summary>
     public List<string> Patterns { get; private set; } = [];
 
-    /// <summary>Null if no checkout is pinned.</summary>
-    public CheckoutReport? Report { get; private set; }
-
-    /// <returns>A sentence about the differences; null if there are none.</returns>
-    public static string? Compare(IDictionary<string, string> before, IDictionary<string, string> now)
+    /// <returns>A sentence about the files; null if there are none.</returns>
+    public static string? Describe(List<string> changed)
     {
-        var changed = before.Except(now).Concat(now.Except(before)).Select(pin => pin.Key).Distinct(StringComparer.Ordinal).ToList();
-        if (changed.Find(key => key.EndsWith('/') && before.ContainsKey(key) && now.ContainsKey(key)) is { } root)
-            return $"The request is for commit {CheckoutReport.Short(before[root])}, but {CheckoutReport.Short(now[root])} is checked out.";
         var names = string.Join(", ", changed.Take(MostNamed).Select(ShellQuoting.QuoteOnOneLine));
         var others = changed.Count > MostNamed ? $" and {changed.Count - MostNamed} more" : "";
         return changed.Count == 0 ? null : $"Changed since the request was created: {names}{others}.";
     }
 
-    /// <param name="withUntracked">False where other steps write files during the wait.</param>
-    /// <param name="ciCommit">The commit that the CI platform names, if any.</param>
-    /// <returns>The lines that tell the user about the checkouts.</returns>
+    /// <inheritdoc cref="CheckoutPins.Pin"/>
     public List<string> Pin(bool withUntracked, string? ciCommit, CancellationToken cancellationToken)
     {
-        var scripts = Files.Where(file => file is { Role: not FileRole.Data, UnpinnedReason: null } && !choices.IsExempt(file.Path));
-        var directories = scripts.Select(file => Path.GetDirectoryName(FileChoices.RealPathOf(file.Path))!)
-            .Prepend(Environment.CurrentDirectory)
-            .Distinct(StringComparer.Ordinal);
-        var roots = directories.Select(directory => choices.IsExempt(".") ? null : RootOf(directory, cancellationToken)).ToList();
-        foreach (var root in roots.OfType<string>().Distinct(StringComparer.Ordinal))
-            AddCheckout(root, withUntracked, cancellationToken);
-        Digests = Read(Files, checkouts, cancellationToken);
-        Patterns = [.. PatternsOf(Files).Where(pattern => Matches(pattern).Any(path => !Files.Exists(file => KeyOf(file.Path) == path)))];
-        var reports = checkouts.ConvertAll(checkout => ReportOf(checkout, isOwn: checkout.Root == roots[0]));
-        if (reports.Count == 0)
-            return [.. warnings, $"No Git checkout is pinned. {CheckoutReport.NotPinned}"];
-        Report = reports[0] with { Others = reports.Count > 1 ? reports[1..] : null };
-        var isCommit = ciCommit is { Length: >= 7 } && ciCommit.All(char.IsAsciiHexDigit);
-        if (isCommit && Report.Directory is null && Report.Commit?.StartsWith(ciCommit!, StringComparison.OrdinalIgnoreCase) != true)
-            Report = Report with { CiCommit = ciCommit };
-        if (Report.Warning is { } warning)
-            warnings.Add($"Warning: {warning}.");
-        return [.. warnings, $"The checkout is pinned. {Report.Describe(requester: null)}"];
+        var lines = Checkouts.Pin(Files, withUntracked, ciCommit, cancellationToken);
+        Digests = Read(Files, Checkouts.All, Unpin, cancellationToken);
+        var named = Files.Select(file => KeyOf(file.Path)).ToHashSet(StringComparer.Ordinal);
+        Patterns = [.. PatternsOf(Files).Where(pattern => !Matches(pattern).All(named.Contains))];
+        return lines;
+
+        void Unpin(UsedFile directory, string reason) => Files[Files.IndexOf(directory)] = directory with { UnpinnedReason = reason };
     }
+
+    /// <summary>Compares the state that <see cref="Pin"/> has read with an earlier state.</summary>
+    public List<string> ChangesSince(IReadOnlyDictionary<string, string> before, CancellationToken cancellationToken) =>
+        Compare(before, new(Digests, StringComparer.Ordinal), Checkouts.All, cancellationToken);
 
     /// <returns>A sentence about what has changed since <see cref="Pin"/>; null if nothing has.</returns>
     public string? FindChange(CancellationToken cancellationToken)
     {
         try
         {
-            var current = checkouts.ConvertAll(checkout => checkout.ReadAgain(cancellationToken));
-            return Compare(Digests, Read(scan(), current, cancellationToken));
+            var current = Checkouts.All.Select(checkout => checkout.ReadAgain(cancellationToken)).ToList();
+            var unpinned = Files.Where(file => file.UnpinnedReason is not null).Select(file => file.Path).ToHashSet(StringComparer.Ordinal);
+            var files = scan().FindAll(file => !unpinned.Contains(file.Path));
+            var now = Read(files, current, (directory, reason) => throw new IOException($"{directory.Path}: {reason}"), cancellationToken);
+            if (Describe(Compare(Digests, now, current, cancellationToken)) is not { } change)
+                return null;
+            var moves = Checkouts.All.Zip(current).Where(pair => pair.First.Commit != pair.Second.Commit).Select(pair =>
+                $"The request is for commit {ShortCommitOf(pair.First)}, but {ShortCommitOf(pair.Second)} is checked out. ");
+            return string.Concat(moves) + change;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
@@ -86,21 +94,47 @@ internal sealed class AutomaticPins(Func<List<UsedFile>> scan, FileChoices choic
     /// <returns>Nothing if there are none.</returns>
     public IEnumerable<string> ListFiles(IEnumerable<string> others)
     {
-        var names = Named(Files).Concat(others).Select(KeyOf).Concat(Patterns).Distinct(StringComparer.Ordinal).ToList();
-        var label = Report is null ? "Pinned" : "Also pinned";
+        var paths = Named(Files).Select(file => file.Path).Concat(others);
+        var names = paths.Select(KeyOf).Concat(Patterns).Distinct(StringComparer.Ordinal).ToList();
+        var label = Checkouts.Report is null ? "Pinned" : "Also pinned";
         return names.Count == 0 ? [] : [$"{label}: {CheckoutReport.List(names, names.Count)}."];
     }
 
-    public string DigestOfDirectory(string directory)
+    public string DigestOfDirectory(string directory, CancellationToken cancellationToken)
     {
-        var lines = choices.FilesIn(directory).Select(path => $"{KeyOf(path)}\0{Digests.GetValueOrDefault(KeyOf(path))}\0");
+        var lines = choices.FilesIn(directory, cancellationToken).Select(key => $"{key}\0{Digests.GetValueOrDefault(key)}\0");
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Concat(lines))));
     }
 
-    private static string KeyOf(string path) => Path.GetRelativePath(".", path).Replace(Path.DirectorySeparatorChar, '/');
+    private static string ShortCommitOf(Checkout checkout) => CheckoutReport.Short(checkout.Commit ?? "none");
 
-    private IEnumerable<string> Named(List<UsedFile> files) =>
-        files.Where(file => file.UnpinnedReason is null && !choices.IsUnpinned(file.Path)).Select(file => file.Path);
+    private static string RootKeyOf(Checkout checkout) => KeyOf(checkout.Root) + "/";
+
+    private static List<string> Compare(
+        IReadOnlyDictionary<string, string> before, Dictionary<string, string> now, IEnumerable<Checkout> checkouts,
+        CancellationToken cancellationToken)
+    {
+        foreach (var checkout in checkouts)
+        {
+            var root = RootKeyOf(checkout);
+            if (before.TryGetValue(root, out var earlier) && earlier != now[root] && checkout.TryAddChangesSince(earlier))
+                AddCheckout(now, checkout, earlier);
+        }
+
+        var changed = Differences(before, now, cancellationToken);
+        // The next program of a pipeline may have opened its file after the files were pinned.
+        return changed.Count == 0 ? changed : [.. changed.Except(OwnOutput.Find().Select(KeyOf), StringComparer.Ordinal)];
+    }
+
+    private static void AddCheckout(Dictionary<string, string> digests, Checkout checkout, string commit)
+    {
+        digests[RootKeyOf(checkout)] = commit;
+        foreach (var (path, digest) in checkout.Files)
+            digests[KeyOf(path)] = digest;
+    }
+
+    private List<UsedFile> Named(List<UsedFile> files) =>
+        files.FindAll(file => file.UnpinnedReason is null && !choices.IsUnpinned(file.Path));
 
     private IEnumerable<string> PatternsOf(List<UsedFile> files) => files
         .Where(file => file.IsScript && file.UnpinnedReason is null && Path.HasExtension(file.Path) && !choices.IsExempt("."))
@@ -109,73 +143,38 @@ internal sealed class AutomaticPins(Func<List<UsedFile>> scan, FileChoices choic
         .Distinct(StringComparer.Ordinal);
 
     private IEnumerable<string> Matches(string pattern) =>
-        CommandScan.Expand(pattern).Where(path => !choices.IsExempt(path) && RegularFile.Exists(path)).Select(KeyOf);
+        ArgumentPaths.Expand(pattern).Where(path => !choices.IsExempt(path) && RegularFile.Exists(path)).Select(KeyOf);
 
-    private SortedDictionary<string, string> Read(List<UsedFile> files, List<Checkout> states, CancellationToken cancellationToken)
+    /// <param name="onUnlisted">Receives each named directory that cannot be listed, with the reason.</param>
+    private Dictionary<string, string> Read(
+        List<UsedFile> files, IEnumerable<Checkout> checkouts, Action<UsedFile, string> onUnlisted, CancellationToken cancellationToken)
     {
-        var digests = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var checkout in states)
+        var digests = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var checkout in checkouts)
+            AddCheckout(digests, checkout, checkout.Commit ?? "none");
+        var pinned = choices.Pinned.Where(path => HashesPinnedFiles || Directory.Exists(path))
+            .SelectMany(path => choices.FilesIn(path, cancellationToken));
+        foreach (var key in PatternsOf(files).SelectMany(Matches).Concat(pinned))
+            digests[key] = FileDigest.Of(key, cancellationToken);
+        var named = Named(files).Where(file => !choices.IsPinned(file.Path) || IsMissedByPin(file)).ToLookup(file => file.IsDirectory);
+        foreach (var file in named[false])
+            digests[KeyOf(file.Path)] = FileDigest.OfNamed(file.Path, cancellationToken);
+        foreach (var directory in named[true])
         {
-            digests[KeyOf(checkout.Root) + "/"] = checkout.Commit ?? "none";
-            foreach (var (path, digest) in checkout.Files)
-                digests[KeyOf(path)] = digest;
+            try
+            {
+                AddDirectory(digests, directory.Path, withDatabases.Exempt, cancellationToken);
+            }
+            catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+            {
+                onUnlisted(directory, $"it cannot be listed ({failure.Message.TrimEnd('.')})");
+            }
         }
 
-        var unnamed = PatternsOf(files).SelectMany(Matches).Concat(choices.Pinned.SelectMany(choices.FilesIn));
-        foreach (var path in unnamed.Concat(Named(files)))
-            digests[KeyOf(path)] = FileDigest.Of(path, cancellationToken);
         return digests;
-    }
 
-    private string? RootOf(string directory, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return Path.GetFullPath(git.Read(directory, ["rev-parse", "--show-toplevel"], cancellationToken).TrimEnd('\n'));
-        }
-        catch (IOException failure)
-        {
-            var isOutside = failure.Message.Contains("not a git repository (or any", StringComparison.Ordinal);
-            if (!isOutside && HasRepository(new DirectoryInfo(directory)))
-                warnings.Add($"Warning: the checkout of {directory} is not pinned, because {failure.Message}.");
-            return null;
-        }
-    }
-
-    private static bool HasRepository(DirectoryInfo? directory) =>
-        directory is not null && (Path.Exists(Path.Combine(directory.FullName, ".git")) || HasRepository(directory.Parent));
-
-    /// <summary>Pins a checkout in full, or else without its untracked files, or else not at all.</summary>
-    private void AddCheckout(string root, bool withUntracked, CancellationToken cancellationToken)
-    {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        limit.CancelAfter(LongestRead);
-        try
-        {
-            checkouts.Add(new Checkout(git, root, choices, withUntracked, limit.Token));
-        }
-        catch (Exception failure) when (failure is IOException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
-        {
-            var reason = failure is IOException ? failure.Message : $"reading took more than {LongestRead.TotalSeconds} seconds";
-            if (withUntracked)
-                AddCheckout(root, withUntracked: false, cancellationToken);
-            if (checkouts.Exists(checkout => checkout.Root == root))
-                warnings.Add($"Warning: the untracked files in {root} are not pinned, because {reason}.");
-            else if (!withUntracked)
-                warnings.Add($"Warning: the checkout of {root} is not pinned, because {reason}.");
-        }
-    }
-
-    private CheckoutReport ReportOf(Checkout checkout, bool isOwn)
-    {
-        var files = checkout.Files.ToLookup(file => file.Value == FileDigest.Unreadable, file => NameOf(file.Key));
-        var exempt = choices.Unpinned.Where(path => path is not ("" or "-")).Select(NameOf).Concat(files[true]);
-        return new CheckoutReport(checkout.Commit, [.. files[false].Take(MostListed)], files[false].Count(), [.. exempt])
-        {
-            TrackedOnly = !checkout.WithUntracked,
-            Directory = isOwn ? null : checkout.Root,
-        };
-
-        string NameOf(string path) => Path.GetRelativePath(checkout.Root, path).Replace(Path.DirectorySeparatorChar, '/');
+        // The listing of a pinned directory does not follow links to other directories.
+        bool IsMissedByPin(UsedFile file) =>
+            !digests.ContainsKey(KeyOf(file.Path)) && !choices.Pinned.Any(path => path != "" && KeyOf(path) == KeyOf(file.Path));
     }
 }

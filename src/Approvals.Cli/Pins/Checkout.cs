@@ -1,10 +1,16 @@
 using Approvals.Cli.Pins.Files;
+using Approvals.Client.Pins;
 
 namespace Approvals.Cli.Pins;
 
 /// <summary>The state of a Git checkout: its commit, and a digest of each file that differs from the commit.</summary>
 internal sealed class Checkout
 {
+    private const int MostUntrackedFiles = 10_000;
+    private const long MostUntrackedBytes = 1L << 30;
+
+    private static readonly string[] Difference = ["diff-tree", "-r", "-z", "--raw", "--no-renames", "--ignore-submodules=none"];
+
     private static readonly string[] Status =
         ["status", "--porcelain=v2", "-z", "--branch", "--no-ahead-behind", "--no-renames", "--ignore-submodules=dirty"];
 
@@ -43,6 +49,35 @@ internal sealed class Checkout
         return current;
     }
 
+    /// <summary>Adds the files that differ from an earlier commit, so that the content decides instead of the commit's ID.</summary>
+    /// <returns>False if the commits cannot be compared.</returns>
+    public bool TryAddChangesSince(string earlier)
+    {
+        if (Commit is null || !earlier.All(char.IsAsciiHexDigit))
+            return false;
+        try
+        {
+            foreach (var change in Entries(Root, [.. Difference, earlier, Commit]).Chunk(2))
+            {
+                // The fields are the old mode, the new mode and the old content.
+                var fields = change[0][1..].Split(' ');
+                Add(Root, change[1], blob: fields[0] == fields[1] ? fields[2] : null);
+            }
+
+            return true;
+        }
+        catch (IOException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>The full paths of the regular files that Git tracks.</summary>
+    /// <exception cref="IOException">Git has failed.</exception>
+    public IEnumerable<string> TrackedFiles() => Entries(Root, ["ls-files", "--stage", "--recurse-submodules", "-z"])
+        .Where(entry => entry.StartsWith("100", StringComparison.Ordinal))
+        .Select(entry => Path.GetFullPath(entry.Split('\t', 2)[1], Root));
+
     /// <returns>The commit.</returns>
     private string? Read(string root)
     {
@@ -71,7 +106,8 @@ internal sealed class Checkout
     private void AddUntracked(string root, List<string> names)
     {
         names.RemoveAll(name => FileKinds.IsTemporary(name) || choices.IsExempt(Path.GetFullPath(name, root)));
-        FileDigest.RequireFew([.. names.Select(name => Path.Combine(root, name))], "untracked files");
+        if (names.Count > MostUntrackedFiles || names.Sum(name => FileStamp.LengthOf(Path.Combine(root, name))) > MostUntrackedBytes)
+            throw new IOException("there are more than 10,000 untracked files, or more than 1 GiB of them");
         foreach (var name in names)
             Add(root, name, blob: null);
     }

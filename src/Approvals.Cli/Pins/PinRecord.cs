@@ -1,5 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Approvals.Client.Pins;
+using Approvals.Client.Workflows;
 
 namespace Approvals.Cli.Pins;
 
@@ -27,19 +29,20 @@ internal sealed class PinRecord(Func<string, string?> environment, Guid approval
             return;
         var folder = Path.GetDirectoryName(file)!;
         _ = OperatingSystem.IsWindows() ? Directory.CreateDirectory(folder) : Directory.CreateDirectory(folder, OwnerOnly);
-        var members = digests.Select(digest => KeyValuePair.Create(digest.Key, (JsonNode?)digest.Value));
-        File.WriteAllText(file, new JsonObject(members).ToJsonString());
+        using var stream = File.Create(file);
+        JsonSerializer.Serialize(stream, digests, WorkflowJson.Default.DictionaryStringString);
     });
 
     /// <returns>A sentence about the files that differ or cannot be compared; null if there are none.</returns>
-    public string? FindChange(Dictionary<string, string> digests)
+    public string? FindChange(Dictionary<string, string> digests, CancellationToken cancellationToken)
     {
         JsonObject? recorded = null;
         Try(file => recorded = JsonNode.Parse(File.ReadAllText(file)) as JsonObject);
         if (recorded is null && digests.Count > 0)
             return $"This machine has no record of '{digests.Keys.First()}' from when the request was created. Use a new idempotency key.";
         var before = (recorded ?? []).ToDictionary(pin => pin.Key, pin => $"{pin.Value}", StringComparer.Ordinal);
-        return AutomaticPins.Compare(before, digests) is { } change ? $"{change} Undo the change, or use a new idempotency key." : null;
+        var change = AutomaticPins.Describe(PinSet.Differences(before, digests, cancellationToken));
+        return change is null ? null : $"{change} Undo the change, or use a new idempotency key.";
     }
 
     public void Delete() => Try(File.Delete);

@@ -47,7 +47,7 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
 
     private string Remedy =>
         $"The approval has not been used. To use it, undo the change and repeat the command with --idempotency-key {Key}. "
-        + "To allow changes during the wait, make a new request with --no-pin PATH, or --no-pin . for the whole checkout.";
+        + $"To allow changes during the wait, make a new request with --no-pin PATH. {RunPins.HowToNarrow}";
 
     /// <summary>Says that the command did not run. The request is not printed, because its arguments may contain secrets.</summary>
     public int Refuse(string? reason, int code)

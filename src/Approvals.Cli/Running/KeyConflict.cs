@@ -46,6 +46,7 @@ internal static class KeyConflict
         "command" => "the command",
         "host" => $"the host ({Short(before)}, not {Short(now)})",
         "workingDirectory" => $"the working directory ({Short(before)}, not {Short(now)})",
+        Ci.RunnerChange.Member => "the directory within the checkout, or a pinned file that is not in the commit",
         "checkout" => "the commit or the uncommitted files",
         CommandFiles.Member or "pinnedFiles" => $"the content of {string.Join(", ", ChangedFiles(before, now))}",
         _ => $"the context key '{name}'",

@@ -108,6 +108,9 @@ internal sealed class RunCommand(Session session)
         var facts = CiFacts.Read(session.Environment, git);
         var (additions, pinned) = await DescribeAsync(parsed, line, git, facts?.Commit, cancellationToken);
         var request = await options.ReadAsync(parsed, session.Terminal, additions, cancellationToken);
+        var mayBeResumed = parsed.GetValue(key) is not null || parsed.GetValue(limit) is not null;
+        if (mayBeResumed && CiFacts.IsInCi(session.Environment))
+            request = RunnerChange.Allow(request, pinned, session.Terminal);
         var claims = await SampleClaimsOption.ReadAsync(
             parsed.GetValue(sampleClaims), parsed.GetValue(dryRun), session.Terminal, cancellationToken);
         // The platform's commit and ref would pass for what runs.
@@ -143,7 +146,7 @@ internal sealed class RunCommand(Session session)
         };
         if (code != ExitCodes.Ok)
             return run.Refuse(refusal, code);
-        if (!additions.AreIn(approval.Context))
+        if (!additions.AreIn(approval.Context, RunnerChange.MayDiffer))
             return run.Refuse("The approved request does not contain this command and its pinned files.", ExitCodes.Error);
         return await run.RunAsync(program, line[1..], pinned, stop.Token);
     }
@@ -173,7 +176,7 @@ internal sealed class RunCommand(Session session)
         var given = parsed.GetValue(pins) ?? [];
         var choices = new FileChoices(parsed.GetValue(attached) ?? [], parsed.GetValue(unpinned) ?? [], !parsed.GetValue(hidesCode))
         {
-            Pinned = [.. given.Where(Directory.Exists)],
+            Pinned = given,
             Written = FileChoices.WrittenWith(PinRecord.FolderIn(session.Environment)),
         };
         var read = options.FilesOf(parsed).ToList();
@@ -185,6 +188,7 @@ internal sealed class RunCommand(Session session)
         members.Insert(0, "command", new JsonArray([.. line.Select(word => JsonValue.Create(word))]));
         members.Insert(1, "workingDirectory", Environment.CurrentDirectory);
         members.Insert(2, "host", Dns.GetHostName());
+        members[RunnerChange.Member] = null;
         return (new RequestAdditions(CommandTitle.Of(line), members, pinned.Checkout, pinned.Sent), pinned);
     }
 }

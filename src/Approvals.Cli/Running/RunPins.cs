@@ -4,6 +4,7 @@ using Approvals.Cli.Arguments;
 using Approvals.Cli.Pins;
 using Approvals.Cli.Pins.Files;
 using Approvals.Cli.Running.Ci;
+using Approvals.Client.Pins;
 using Approvals.Common.Checkouts;
 using Approvals.Common.Json;
 using Approvals.Common.Text;
@@ -13,13 +14,17 @@ namespace Approvals.Cli.Running;
 /// <summary>Everything that <c>approvals run</c> pins for one command.</summary>
 internal sealed class RunPins
 {
+    public const string HowToNarrow = "To pin only a part of the checkout, use --no-pin . --pin DIRECTORY";
+
     private readonly Session session;
+    private readonly FileChoices choices;
     private readonly AutomaticPins automatic;
 
     public RunPins(Session session, IReadOnlyList<string> command, FileChoices choices, Git git)
     {
         this.session = session;
-        automatic = new AutomaticPins(() => CommandScan.Of(command, session.Environment), choices, git);
+        this.choices = choices;
+        automatic = new AutomaticPins(() => CommandScan.Of(command, session.Environment), choices, git) { HashesPinnedFiles = false };
         Files = new CommandFiles(session.Terminal, choices, Sent);
     }
 
@@ -28,7 +33,7 @@ internal sealed class RunPins
 
     public CommandFiles Files { get; }
 
-    public CheckoutReport? Checkout => automatic.Report;
+    public CheckoutReport? Checkout => automatic.Checkouts.Report;
 
     /// <summary>Pins the files and the checkout, and says so in the terminal.</summary>
     /// <param name="given">The values of <c>--pin</c>.</param>
@@ -40,7 +45,9 @@ internal sealed class RunPins
         var digests = new JsonArray();
         foreach (var path in given.Distinct(StringComparer.Ordinal))
         {
-            var digest = Directory.Exists(path) ? automatic.DigestOfDirectory(path) : await Sent.AddAsync(path, cancellationToken);
+            var digest = Directory.Exists(path)
+                ? automatic.DigestOfDirectory(path, cancellationToken)
+                : await Sent.AddAsync(path, cancellationToken);
             digests.AddNode(new JsonObject { ["name"] = path, ["sha256"] = digest });
         }
 
@@ -49,6 +56,8 @@ internal sealed class RunPins
         await Files.AddAttachedAsync(input, cancellationToken);
         foreach (var line in lines.Concat(automatic.ListFiles([.. Sent.Names, .. given])))
             session.Terminal.Tell(HiddenCharacters.MarkLine(line));
+        if (Checkout is not null)
+            session.Terminal.Tell($"An edit in the checkout during the wait will stop the command. {HowToNarrow}");
         return new JsonObject
         {
             [CommandFiles.Member] = Files.Entries.Count == 0 ? null : Files.Entries,
@@ -60,10 +69,27 @@ internal sealed class RunPins
     public Dictionary<string, string> NotIn(JsonElement context)
     {
         var commit = CheckoutReport.Read(context.Member(CheckoutReport.Member))?.Commit;
-        var unsent = automatic.Digests.Where(pin => pin.Value != commit && !Sent.Contains(pin.Key)).ToDictionary(StringComparer.Ordinal);
+        var sent = Sent.Names.Select(PinSet.KeyOf).ToHashSet(StringComparer.Ordinal);
+        var unsent = automatic.Digests.Where(pin => pin.Value != commit && !sent.Contains(pin.Key)).ToDictionary(StringComparer.Ordinal);
         if (Files.InputDigest is { } input)
             unsent["standard input"] = input;
         return unsent;
+    }
+
+    /// <summary>The path from the root of the checkout to the working directory; null unless exactly that checkout is pinned.</summary>
+    public string? DirectoryInCheckout() => Checkout is { Commit: not null, Directory: null, Others: null }
+        ? Path.GetRelativePath(automatic.Checkouts.All[0].Root, ".").Replace(Path.DirectorySeparatorChar, '/')
+        : null;
+
+    /// <summary>Finds a pin that neither the commit nor the request identifies. Requires a <see cref="DirectoryInCheckout"/>.</summary>
+    /// <returns>Null if another machine can check every pin.</returns>
+    public string? FindLocalPin(JsonElement context)
+    {
+        var checkout = automatic.Checkouts.All[0];
+        var committed = new Lazy<HashSet<string>>(() => [.. checkout.TrackedFiles().Where(path => !checkout.Files.ContainsKey(path))]);
+        var given = choices.Pinned.SelectMany(path => choices.FilesIn(path, CancellationToken.None));
+        return NotIn(context).Keys.Except(given, StringComparer.Ordinal)
+            .FirstOrDefault(key => choices.IsExempt(key) || !committed.Value.Contains(Path.GetFullPath(key)));
     }
 
     /// <returns>A sentence about what has changed; null if nothing has.</returns>

@@ -1,7 +1,9 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Approvals.Cli.Commands;
 using Approvals.Cli.Output;
 using Approvals.Cli.Pins;
+using Approvals.Cli.Pins.Files;
 using Approvals.Cli.Running.Ci;
 using Approvals.Cli.Service;
 using Approvals.Client;
@@ -38,9 +40,12 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
         if (created.CollectedAt is not null)
             return (created, ExitCodes.Expired, ApprovedRun.AlreadyUsed);
         var record = new PinRecord(session.Environment, created.Id);
+        if (RunnerChange.IsAllowedBy(created.Context))
+            digests = [];
+        var isOpen = created.Status is ApprovalStatus.Pending or ApprovalStatus.Approved;
         if (givenKey is null || session.HasJustCreated)
             record.Write(digests);
-        else if (created.Status is ApprovalStatus.Pending or ApprovalStatus.Approved && record.FindChange(digests) is { } change)
+        else if (isOpen && record.FindChange(digests, cancellationToken) is { } change)
             return (created, ExitCodes.Expired, change);
 
         var wait = new DecisionWait(session, client, Limit, CancelsOnExit)
@@ -83,7 +88,14 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
             var earlier = reused.Problem?.Approval;
             if (earlier?.CollectedAt is not null)
                 return earlier;
-            if (earlier is { EffectiveStatus: not null } && IsFromEarlierVersion(earlier, request))
+            if (earlier is not null && RunnerChange.IsAllowedBy(request.Context!.Value))
+            {
+                var resumed = RunnerChange.AsSentBy(earlier, request);
+                if (resumed.Link != request.Link || !JsonElement.DeepEquals(resumed.Context!.Value, request.Context.Value))
+                    return await CreateAsync(resumed, next, cancellationToken);
+            }
+
+            if (earlier is { EffectiveStatus: not null } && (IsFromEarlierVersion(earlier, request) || NamesFewerFiles(earlier, request)))
                 return await WithdrawAsync(earlier, cancellationToken);
             var page = earlier is null ? null : session.PageOf(earlier.Id);
             throw new InvalidOperationException(KeyConflict.Describe(earlier, request, page), reused);
@@ -95,6 +107,25 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
         earlier.Context.Member(CheckoutReport.Member).ValueKind == JsonValueKind.Undefined
         && earlier.Context.Member("command").HasValue()
         && JsonElement.DeepEquals(earlier.Context.Member("command"), request.Context!.Value.Member("command"));
+
+    /// <summary>Version 0.5.0 pinned only some of the files that a command names, so its request must be replaced too.</summary>
+    private static bool NamesFewerFiles(Approval earlier, CreateApproval request)
+    {
+        var now = request.Context!.Value;
+        return earlier.Context.ValueKind == JsonValueKind.Object
+            && JsonNode.DeepEquals(WithoutFiles(earlier.Context), WithoutFiles(now))
+            && NamesIn(now).Except(NamesIn(earlier.Context), StringComparer.Ordinal).Any();
+
+        static IEnumerable<string?> NamesIn(JsonElement context) =>
+            context.Member(CommandFiles.Member).Items().Select(file => file.Member("name").AsString());
+
+        static JsonObject WithoutFiles(JsonElement context)
+        {
+            var members = JsonObject.Create(context)!;
+            members.Remove(CommandFiles.Member);
+            return members;
+        }
+    }
 
     private async Task<Approval> WithdrawAsync(Approval earlier, CancellationToken cancellationToken) => earlier.EffectiveStatus switch
     {

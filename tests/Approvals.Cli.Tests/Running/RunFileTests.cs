@@ -29,7 +29,7 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
 
     private readonly RunScripts scripts = new(service);
 
-    /// <summary>A file is shown, named or hidden. Messages offer Review for a hidden file.</summary>
+    /// <summary>A file is shown, named, exempt or hidden. Messages offer Review for a hidden file.</summary>
     public static TheoryData<string, string, string, int> OrdinaryCommands => new()
     {
         { "-- ./deploy.sh production", "shown ./deploy.sh", "deploy.sh", 14 },
@@ -40,50 +40,51 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
         { "--no-pin . -- ./deploy.sh", "shown ./deploy.sh", "env.sh", 0 },
         { "--no-pin . -- ./deploy.sh", "shown ./deploy.sh", "deploy.sh", 14 },
         { "-- terraform apply $(touch tfplan; echo tfplan)", "named tfplan", "tfplan", 14 },
-        { "-- sh -c 'cd sub && sh rules.mk'", "shown sub/rules.mk", "sub/rules.mk", 14 },
+        { "-- sh -c 'cd sub && sh rules.mk'", "named sub, shown sub/rules.mk", "sub/rules.mk", 14 },
         { "-- ./job", "shown ./job", "job", 14 },
         { "-- bash -euo pipefail deploy.sh", "shown deploy.sh", "deploy.sh", 14 },
         { "-- python3 migrate.py --config=values.yaml", "shown migrate.py, named values.yaml", "values.yaml", 14 },
         { "-- sudo -u app env A=1 timeout 60 ./deploy.sh", "shown ./deploy.sh", "deploy.sh", 14 },
         { "-- sh -c '. ./.env && ./deploy.sh'", "named ./.env, shown ./deploy.sh", ".env", 14 },
         { "-- sh -c '$PWD/deploy.sh'", "shown ./deploy.sh", "deploy.sh", 14 },
-        { "-- sh -c 'DIR=sub; $DIR/deploy.sh'", "hidden $DIR/deploy.sh", "sub/deploy.sh", 0 },
+        { "-- sh -c 'DIR=sub; $DIR/deploy.sh'", "named sub, hidden $DIR/deploy.sh", "sub/deploy.sh", 14 },
         { "-- flock lock -c './deploy.sh production'", "shown ./deploy.sh", "deploy.sh", 14 },
         { """-- sh -c 'psql -c "$(cat 0042.sql)"'""", "shown 0042.sql", "0042.sql", 14 },
         { "-- env PATH=. job", "shown ./job", "job", 14 },
         { "-- sh -c 'PATH=sub:$PATH deploy.sh'", "shown sub/deploy.sh", "sub/deploy.sh", 14 },
         { "-- sh -c 'export PATH=$PWD:$PATH; job'", "shown ./job", "job", 14 },
-        { "-- sh -c 'DIR=.; export PATH=$DIR:$PATH; job'", "hidden job", "job", 0 },
+        { "-- sh -c 'DIR=.; export PATH=$DIR:$PATH; job'", "exempt ., hidden job", "job", 0 },
         { "-- node app", "shown app.js", "app.js", 14 },
         { "-- sh -c 'cat 00*.sql'", "shown 0042.sql", "0042.sql", 14 },
         { "-- sh -c 'cat 00*.sql'", "shown 0042.sql", "0043.sql", 14 },
         { "-- psql -f0042.sql", "shown 0042.sql", "0042.sql", 14 },
         { "-- psql -f user.sql", "hidden user.sql", "user.sql", 14 },
         { "-- terraform apply -auto-approve", "", "main.tf", 14 },
-        { "-- sh -c 'cd sub && ./deploy.sh'", "hidden ./deploy.sh, hidden sub/./deploy.sh", "sub/deploy.sh", 14 },
+        { "-- sh -c 'cd sub && ./deploy.sh'", "named sub, hidden ./deploy.sh, hidden sub/./deploy.sh", "sub/deploy.sh", 14 },
         { "-- sh env.sh", "hidden env.sh", "env.sh", 14 },
         { "-- sh leaky.sh", "hidden leaky.sh", "leaky.sh", 14 },
-        { "-- node --env-file settings app.js", "hidden app.js", "settings", 0 },
+        { "-- node --env-file settings app.js", "named settings, hidden app.js", "settings", 14 },
         { "-- psql -f 0042.sql", "shown 0042.sql", "0042.sql", 14 },
-        { "-- pg_dump -f dump.sql shop", "", "dump.sql", 0 },
-        { "-- sqlite3 shop.db < 0042.sql", "shown standard input: 0042.sql", "0042.sql", 14 },
-        { "-- sqlite3 shop.db < 0042.sql", "shown standard input: 0042.sql", "shop.db", 0 },
+        { "-- pg_dump -f dump.sql shop", "named dump.sql", "dump.sql", 14 },
+        { "-- sqlite3 shop.db < 0042.sql", "exempt shop.db, shown standard input: 0042.sql", "0042.sql", 14 },
+        { "-- sqlite3 shop.db < 0042.sql", "exempt shop.db, shown standard input: 0042.sql", "shop.db", 0 },
         { "-- sh -c 'psql < 0042.sql'", "shown 0042.sql", "0042.sql", 14 },
-        { "-- kubectl --kubeconfig cluster.yaml apply -f secret.yaml", "named secret.yaml", "secret.yaml", 14 },
-        { "-- kubectl --kubeconfig=cluster.yaml get pods", "", "cluster.yaml", 0 },
+        { "-- kubectl --kubeconfig cluster.yaml apply -f secret.yaml",
+            "exempt cluster.yaml, named secret.yaml", "secret.yaml", 14 },
+        { "-- kubectl --kubeconfig=cluster.yaml get pods", "exempt cluster.yaml", "cluster.yaml", 0 },
         { "-- helm upgrade shop ./chart -f values.yaml", "named values.yaml", "values.yaml", 14 },
-        { "-- gcloud auth activate-service-account --key-file=sa.json", "", "sa.json", 0 },
+        { "-- gcloud auth activate-service-account --key-file=sa.json", "exempt sa.json", "sa.json", 0 },
         { "-- curl -d @body.json https://example.com", "named body.json", "body.json", 14 },
         { "-- terraform fmt main.tf", "named main.tf", "main.tf", 14 },
-        { "-- ssh -i id_ed25519 host uptime", "", "id_ed25519", 0 },
+        { "-- ssh -i id_ed25519 host uptime", "exempt id_ed25519", "id_ed25519", 0 },
         { "-- docker login --password-stdin < token.txt", "hidden -", "token.txt", 14 },
         { "-- docker login --password-stdin < <(cat token.txt)", "hidden -", "token.txt", 0 },
-        { "-- grep -c password app.log", "", "app.log", 0 },
+        { "-- grep -c password app.log", "exempt app.log", "app.log", 0 },
         { "-- grep -c password < app.log", "hidden -", "app.log", 0 },
-        { "-- scp $(truncate -s 2G site.tar.gz; echo site.tar.gz) host:", "", "site.tar.gz", 0 },
+        { "-- scp $(truncate -s 2G site.tar.gz; echo site.tar.gz) host:", "named site.tar.gz", "site.tar.gz", 14 },
         { "--no-attach -- ./deploy.sh", "hidden ./deploy.sh", "deploy.sh", 14 },
         { "--no-pin values.yaml -- helm upgrade -f values.yaml", "named values.yaml", "values.yaml", 0 },
-        { "--attach 0042.sql -- sqlite3 shop.db < 0042.sql", "shown 0042.sql", "0042.sql", 14 },
+        { "--attach 0042.sql -- sqlite3 shop.db < 0042.sql", "exempt shop.db, shown 0042.sql", "0042.sql", 14 },
     };
 
     public void Dispose() => scripts.Dispose();
@@ -164,7 +165,8 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
     public async Task Commit_that_a_CI_run_shows_is_pinned()
     {
         const string Commit = "git -c user.name=a -c user.email=a@example.com commit -q --allow-empty -m next";
-        var (run, _) = await scripts.ApproveAfterAsync($"git init -q; {Commit}; CI=true {Ask} -- git log -1", Commit);
+        const string Change = $"touch new; git add new; {Commit}";
+        var (run, _) = await scripts.ApproveAfterAsync($"git init -q; {Commit}; CI=true {Ask} -- git log -1", Change);
         (run.Exit, run.Output).ShouldBe((14, ""), run.Error);
     }
 
@@ -228,7 +230,7 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
         const string Commit = "git -c user.name=a -c user.email=a@example.com commit -q --allow-empty -m next";
         var script = $"{Files}git init -q; git add deploy.sh; {Commit}; git rev-parse HEAD; {Ask} --pin deploy.sh -- ./deploy.sh";
 
-        var (run, id) = await scripts.ApproveAfterAsync(script, Commit);
+        var (run, id) = await scripts.ApproveAfterAsync(script, $"touch new; git add new; {Commit}");
 
         var commit = (string?)(await scripts.Ann.GetAsync(id))["context"]!["checkout"]!["commit"];
         (run.Exit, run.Output).ShouldBe((14, commit + "\n"), run.Error);
@@ -260,6 +262,8 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
     {
         if (file["content"] is not null)
             return "shown";
+        if (((string)file["notShown"]!).Contains("It is not pinned", StringComparison.Ordinal))
+            return "exempt";
         return file["runs"] is null ? "named" : "hidden";
     }
 }

@@ -60,7 +60,7 @@ public sealed class RunTests : IDisposable
         (await File.ReadAllTextAsync(Marker)).Split('\0')[..^1].ShouldBe(arguments);
         var context = Request["context"]!.AsObject();
         context["command"]!.AsArray().Select(word => (string?)word).ShouldBe(command);
-        context.Select(member => member.Key).ShouldBe(["build", "command", "workingDirectory", "host", "checkout"]);
+        context.Select(member => member.Key).ShouldBe(["build", "command", "workingDirectory", "host", "commandFiles", "checkout"]);
         ((string?)context["workingDirectory"]).ShouldBe(Environment.CurrentDirectory);
         service.Calls.Select(call => call.Line.Split('?')[0]).ShouldBe([Create, Decision, Start, Report]);
     }

@@ -1,4 +1,5 @@
 using Approvals.Cli.Arguments;
+using Approvals.Client.Pins;
 
 namespace Approvals.Cli.Pins.Files;
 

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
+using Approvals.Client.Pins;
 using Approvals.Common.Json;
 using Approvals.Common.Text;
 
@@ -16,6 +17,9 @@ internal sealed class CommandFiles(Terminal? terminal, FileChoices choices, Pinn
 
     private const int LargestShown = 64 * 1024;
 
+    /// <summary>A wildcard can name more files than fit into a request.</summary>
+    private const int MostNamed = 100;
+
     /// <summary>Leaves half of a request to its other fields.</summary>
     private int room = 2 * LargestShown;
 
@@ -30,8 +34,14 @@ internal sealed class CommandFiles(Terminal? terminal, FileChoices choices, Pinn
 
     public void Add(IEnumerable<UsedFile> files)
     {
-        foreach (var file in files.Where(file => !choices.IsAttached(file.Path)))
+        var listed = files.Where(file => !choices.IsAttached(file.Path)).ToList();
+        var counted = listed.Where(file => file is { Role: FileRole.Data, UnpinnedReason: null } && !choices.IsUnpinned(file.Path))
+            .Skip(MostNamed)
+            .ToList();
+        foreach (var file in listed.Except(counted))
             Entries.AddNode(Describe(file));
+        if (counted.Count > 0)
+            Entries.AddNode(Unshown(Quantity.Of(counted.Count, "more file"), CodeFile.OnlyNamed, runs: false));
     }
 
     public void AddPatterns(IEnumerable<string> patterns)
@@ -55,6 +65,12 @@ internal sealed class CommandFiles(Terminal? terminal, FileChoices choices, Pinn
         if (bytes is not null)
             return Shown(file.Path, bytes);
         var runs = file.Role != FileRole.Data;
+        if (file.UnpinnedReason is not null && !runs)
+        {
+            Tell($"{file.Path} is not pinned, because {reason}. To pin a file or directory, use --pin.");
+            return Unshown(file.Path, $"{reason}. It is not pinned, and can change after the approval", runs);
+        }
+
         if (file.UnpinnedReason is not null)
         {
             Tell($"Warning: {file.Path} is not pinned, because {reason}.");
@@ -64,7 +80,7 @@ internal sealed class CommandFiles(Terminal? terminal, FileChoices choices, Pinn
         if (runs)
             Tell($"Approvers will not see {file.Path}, because {reason}. To show it, add --attach {file.Path}");
         // The command may be able to read the file, for example through sudo.
-        var isReadable = RegularFile.ReadStart(file.Path, 1) is not null;
+        var isReadable = file.IsDirectory || RegularFile.ReadStart(file.Path, 1) is not null;
         if (!isReadable)
             Tell($"Warning: {file.Path} cannot be read, so a change to it during the wait goes unnoticed.");
         var isPinned = isReadable && !choices.IsUnpinned(file.Path);

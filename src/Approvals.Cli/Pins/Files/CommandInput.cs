@@ -78,7 +78,7 @@ internal sealed partial record CommandInput(bool IsFile, string? Path)
         return false;
     }
 
-    private static bool IsForWriting(string info) => (Convert.ToInt32(FieldOf(info, "flags:"), 8) & AccessModes) == WriteOnly;
+    public static bool IsForWriting(string info) => (Convert.ToInt32(FieldOf(info, "flags:"), 8) & AccessModes) == WriteOnly;
 
     private static string FieldOf(string file, string name) =>
         File.ReadLines(file).FirstOrDefault(line => line.StartsWith(name, StringComparison.Ordinal))?[name.Length..].Trim() ?? "0";

@@ -1,14 +1,12 @@
-using Approvals.Cli.Arguments;
+using Approvals.Client.Pins;
 using Approvals.Common.Shell;
 
 namespace Approvals.Cli.Pins.Files;
 
 /// <summary>Finds the files that decide what a command does, also behind wrappers such as <c>sudo</c> and in <c>sh -c</c>.</summary>
-internal sealed class CommandScan(string start, ShellPaths shellPaths, PathScripts pathScripts)
+internal sealed class CommandScan(string start, ShellPaths shellPaths, PathScripts pathScripts, bool withData)
 {
     private const int MaxDepth = 16;
-
-    private static readonly string[] ValuePrefixes = ["@", "file://", "fileb://"];
 
     /// <summary>These programs never run their arguments. Any other program is assumed to run a script that it is given.</summary>
     private static readonly string[] Readers =
@@ -25,21 +23,34 @@ internal sealed class CommandScan(string start, ShellPaths shellPaths, PathScrip
     /// <summary>The number of shells around the current word. Only a shell expands wildcards.</summary>
     private int shells;
 
+    public static List<UsedFile> Of(IReadOnlyList<string> command, Func<string, string?> environment) =>
+        Scan(command, environment, directory: "", withData: true);
+
+    /// <summary>Finds only the scripts and SQL files.</summary>
     /// <param name="directory">Where the command starts; empty for the working directory.</param>
-    public static List<UsedFile> Of(IReadOnlyList<string> command, Func<string, string?> environment, string directory = "")
+    public static List<UsedFile> CodeOf(IReadOnlyList<string> command, Func<string, string?> environment, string directory = "") =>
+        Scan(command, environment, directory, withData: false).FindAll(file => file.IsScript || FileKinds.IsSql(file.Path));
+
+    /// <summary>Lists each file once. If any use pins a file, it is pinned.</summary>
+    public static List<UsedFile> Merge(IEnumerable<UsedFile> files) =>
+    [
+        .. files.GroupBy(file => FullPathOf(file.Path), StringComparer.Ordinal).Select(uses =>
+            uses.MaxBy(file => (file.Role, file.UnpinnedReason is null))! with { IsScript = uses.Any(file => file.IsScript) }),
+    ];
+
+    private static List<UsedFile> Scan(IReadOnlyList<string> command, Func<string, string?> environment, string directory, bool withData)
     {
-        var scan = new CommandScan(directory, new ShellPaths(string.Join(' ', command), environment), new PathScripts(environment("PATH")));
+        var shellPaths = new ShellPaths(string.Join(' ', command), environment);
+        var scan = new CommandScan(directory, shellPaths, new PathScripts(environment("PATH")), withData);
         scan.ReadCall(command.ToArray(), depth: 0);
-        return [.. scan.files
-            .GroupBy(file => Path.GetFullPath(file.Path), StringComparer.Ordinal)
-            .Select(uses => uses.MaxBy(file => file.Role)! with { IsScript = uses.Any(file => file.IsScript) })];
+        return Merge(scan.files);
     }
 
     private void ReadCall(ArraySegment<string> words, int depth)
     {
         pathScripts.ReadCall(words, InShell);
-        while (words.Count > 0 && depth > 0 && IsAssignment(words[0]))
-            words = words[1..];
+        for (; words.Count > 0 && depth > 0 && IsAssignment(words[0]); words = words[1..])
+            ReadData(words[0]);
         if (words.Count == 0)
             return;
         if (depth > MaxDepth)
@@ -50,7 +61,11 @@ internal sealed class CommandScan(string start, ShellPaths shellPaths, PathScrip
         if (words is ["bash" or "source" or ".", var script, ..] && !RegularFile.Exists(InShell(script)))
             AddFromPath(InShell(script));
         if (name is "cd" or "pushd")
+        {
             ChangeDirectory(words[^1]);
+            return;
+        }
+
         if (words is ["source" or ".", var sourced, ..])
             AddScript(sourced, path => FileKinds.IsEnvironment(path) ? FileRole.Data : FileRole.UnshownCode);
         var subcommand = words.Count > 1 ? KnownPrograms.Find($"{name} {words[1]}") : null;
@@ -112,6 +127,8 @@ internal sealed class CommandScan(string start, ShellPaths shellPaths, PathScrip
 
         if (syntax.Wraps)
         {
+            foreach (var option in options[..^Math.Min(syntax.Targets, options.Count)])
+                ReadData(option);
             ReadCall(rest, depth + 1);
             return true;
         }
@@ -137,8 +154,10 @@ internal sealed class CommandScan(string start, ShellPaths shellPaths, PathScrip
             // The splitter keeps a substitution between double quotes inside its word.
             foreach (var word in command.Words.Where(word => depth < MaxDepth && word.Contains("$(", StringComparison.Ordinal)))
                 ReadShellText(SubstitutionIn(word), depth + 1);
-            if (command.InputFile is { } input)
-                Add(input, RoleOfInput);
+            if (command.InputFile is not { } input)
+                continue;
+            Add(input, RoleOfInput);
+            ReadData(input);
         }
 
         shells--;
@@ -148,26 +167,56 @@ internal sealed class CommandScan(string start, ShellPaths shellPaths, PathScrip
     {
         foreach (var (index, word) in words.Index())
         {
-            var parts = word.Split('=');
-            var option = parts.Length > 1 ? parts[0] : index > 0 && words[index - 1].StartsWith('-') ? words[index - 1] : "";
-            var joined = word is ['-', not '-', _, ..] ? word[2..] : word;
-            foreach (var value in new[] { word, parts[^1], joined }.SelectMany(WithoutPrefix).Distinct(StringComparer.Ordinal))
-                Add(value, path => RoleOfArgument(program, option, path), isScript: MayRun(program, value));
+            foreach (var value in ArgumentPaths.ValuesOf(word))
+                Add(value, path => RoleOfArgument(program, path), isScript: MayRun(program, value));
+            // A database has no signature while it is empty, or if it is encrypted.
+            var isDatabase = index == 0 && program is "sqlite" or "duckdb";
+            ReadData(word, previous: index == 0 ? "" : words[index - 1], isDatabase);
         }
     }
+
+    /// <summary>Adds every existing file and directory that a word names.</summary>
+    private void ReadData(string word, string previous = "", bool isDatabase = false)
+    {
+        if (!withData || word.StartsWith("PATH=", StringComparison.Ordinal))
+            return;
+        var option = previous.StartsWith('-') && !previous.Contains('=', StringComparison.Ordinal) ? previous : "";
+        if (word.Split('=') is [var name, _, ..])
+            option = name;
+        var values = ArgumentPaths.ValuesOf(word).Select(InShell).Where(value => value.Length > 0).ToList();
+        var paths = values.Concat(ArgumentPaths.PartsOf(InShell(word))).SelectMany(PathsOf).SelectMany(matches => matches).ToList();
+        foreach (var path in paths.Where(path => Directory.Exists(path) || RegularFile.Exists(path)))
+        {
+            var reason = isDatabase ? FileKinds.Database : FileKinds.ExemptionOf(path, option);
+            files.Add(new UsedFile(path, FileRole.Data) { IsDirectory = Directory.Exists(path), UnpinnedReason = reason });
+        }
+
+        foreach (var value in values.Where(IsComputedPath))
+            files.Add(new UsedFile(value, FileRole.Data) { UnpinnedReason = UsedFile.ComputedReason });
+    }
+
+    /// <summary>True for a path in an existing directory that only the shell can complete, such as <c>out/$name.pt</c>.</summary>
+    private bool IsComputedPath(string value)
+    {
+        var known = value.AsSpan().IndexOfAny("$`{[");
+        if (shells == 0 || known <= 0 || Path.Exists(value) || Path.GetDirectoryName(value[..known]) is not { Length: > 1 } folder)
+            return false;
+        return directories.Exists(directory => Directory.Exists(Path.Combine(directory, folder)));
+    }
+
+    /// <summary>The paths that a name can mean, for each directory that it may start from.</summary>
+    private IEnumerable<IEnumerable<string>> PathsOf(string name) => directories
+        .Select(directory => Path.Combine(directory, name))
+        .Select(path => shells > 0 ? ArgumentPaths.Expand(path) : [path]);
 
     private static bool MayRun(string program, string argument) =>
         !FileKinds.IsSql(argument) && !Readers.Contains(program, StringComparer.Ordinal);
 
-    private static FileRole? RoleOfArgument(string program, string option, string path)
+    private static FileRole? RoleOfArgument(string program, string path)
     {
         // A dump program writes its SQL file, which holds the data of an earlier run.
         if (FileKinds.IsSql(path))
             return program.Contains("dump", StringComparison.Ordinal) ? null : FileRole.Code;
-        if (FileKinds.IsPlan(path))
-            return FileRole.Data;
-        if (FileKinds.IsData(path))
-            return FileKinds.IsCredential(path, option) ? null : FileRole.Data;
         return FileKinds.IsScript(path) ? FileRole.UnshownCode : null;
     }
 
@@ -186,28 +235,12 @@ internal sealed class CommandScan(string start, ShellPaths shellPaths, PathScrip
 
     private static FileRole RoleOfScript(string path) => FileKinds.IsEnvironment(path) ? FileRole.UnshownCode : FileRole.Code;
 
-    private static IEnumerable<string> WithoutPrefix(string value) => ValuePrefixes
-        .Where(prefix => value.StartsWith(prefix, StringComparison.Ordinal))
-        .Select(prefix => value[prefix.Length..])
-        .Append(value);
-
-    /// <summary>The files that a shell would find for wildcards in the last part of a path.</summary>
-    public static IEnumerable<string> Expand(string path)
-    {
-        var (folder, pattern) = (Path.GetDirectoryName(path) ?? "", Path.GetFileName(path));
-        var listed = folder.Length == 0 ? "." : folder;
-        if (!pattern.AsSpan().ContainsAny('*', '?') || !Directory.Exists(listed))
-            return [path];
-        return Directory.EnumerateFiles(listed, pattern, new EnumerationOptions())
-            .Select(file => Path.Combine(folder, Path.GetFileName(file)))
-            .Order(StringComparer.Ordinal);
-    }
-
     private static bool IsAssignment(string word) =>
         word.Split('=', 2) is [{ Length: > 0 } name, _] && name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '_' or '-');
 
     private void ChangeDirectory(string target)
     {
+        ReadData(target);
         target = InShell(target);
         var reachable = directories.Select(directory => Path.Combine(directory, target)).Where(Directory.Exists).ToList();
         hasUnknownDirectory |= reachable.Count == 0;
@@ -223,8 +256,7 @@ internal sealed class CommandScan(string start, ShellPaths shellPaths, PathScrip
     private void Add(string name, Func<string, FileRole?> roleOf, bool isScript = false)
     {
         name = InShell(name);
-        var paths = directories.Select(directory => Path.Combine(directory, name));
-        var found = paths.Select(path => (shells > 0 ? Expand(path) : [path]).Where(RegularFile.Exists).ToList()).ToList();
+        var found = PathsOf(name).Select(paths => paths.Where(RegularFile.Exists).ToList()).ToList();
         // Code is shown only if the name cannot mean a file in another directory.
         var isAmbiguous = !Path.IsPathRooted(name) && (hasUnknownDirectory || found.Count(matches => matches.Count > 0) > 1);
         foreach (var path in found.SelectMany(matches => matches))

@@ -1,4 +1,4 @@
-using System.IO.Enumeration;
+using Approvals.Client.Pins;
 
 namespace Approvals.Cli.Pins.Files;
 
@@ -8,22 +8,22 @@ namespace Approvals.Cli.Pins.Files;
 /// <param name="ShowsCode">False if only attached files are sent.</param>
 internal sealed record FileChoices(IReadOnlyList<string> Attached, IReadOnlyList<string> Unpinned, bool ShowsCode)
 {
-    /// <summary>The files and directories that <c>--pin</c> names, unless the request has their own digest.</summary>
+    private const int MostPinnedFiles = 10_000;
+
+    /// <summary>The files and directories that <c>--pin</c> names.</summary>
     public IReadOnlyList<string> Pinned { get; init; } = [];
 
-    /// <summary>The files and directories that the CLI itself writes during the wait.</summary>
+    /// <summary>The files and directories that are written during the wait by nature, such as the CLI's own output.</summary>
     public IReadOnlyList<string> Written { get; init; } = [];
 
-    /// <summary>The files to which standard output and standard error are redirected, and another path if there is one.</summary>
-    public static List<string> WrittenWith(string? other)
-    {
-        var redirected = ((string[])["/proc/self/fd/1", "/proc/self/fd/2"]).Select(link => new FileInfo(link).LinkTarget);
-        return [.. redirected.Where(Path.IsPathRooted).Append(other).OfType<string>()];
-    }
+    public IEnumerable<string> Exempt => Unpinned.Concat(Written).Where(name => name is not ("" or "-"));
+
+    /// <summary>The files that receive the CLI's output, and another path if there is one.</summary>
+    public static List<string> WrittenWith(string? other) => [.. OwnOutput.Find().Append(other).OfType<string>()];
 
     public static string RealPathOf(string path) =>
         (File.Exists(path) ? File.ResolveLinkTarget(Path.GetFullPath(path), returnFinalTarget: true)?.FullName : null)
-        ?? Path.GetFullPath(path);
+        ?? Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
 
     public bool IsAttached(string path) => Names(Attached, path);
 
@@ -31,38 +31,18 @@ internal sealed record FileChoices(IReadOnlyList<string> Attached, IReadOnlyList
     public bool IsUnpinned(string path) => Names(Unpinned, path) || Names(Written, path);
 
     /// <summary>True if a file that the command does not name may change.</summary>
-    public bool IsExempt(string path) => Unpinned.Concat(Written).Any(name => name is not ("" or "-") && Contains(name, path));
+    public bool IsExempt(string path) => Exempt.Any(name => PinSet.IsIn(name, path));
 
-    /// <summary>The file itself, or all files below a directory except Git's own. Links to directories are not followed.</summary>
-    /// <exception cref="IOException">The directory is too large.</exception>
+    /// <summary>Of <c>--pin</c> and <c>--no-pin</c>, the option with the longer path applies.</summary>
+    public bool IsPinned(string path) => Pinned.Any(pinned => pinned != "" && PinSet.IsIn(pinned, path)
+        && !Exempt.Any(name => PinSet.IsIn(name, path) && !PinSet.IsIn(name, pinned)));
+
+    /// <summary>The keys of the files that one value of <c>--pin</c> covers.</summary>
+    /// <exception cref="IOException">The directory has too many files.</exception>
     /// <exception cref="UnauthorizedAccessException">A part of it cannot be read.</exception>
-    public IEnumerable<string> FilesIn(string directory)
-    {
-        if (!Directory.Exists(directory))
-            return [directory];
-        var options = new EnumerationOptions
-        {
-            RecurseSubdirectories = true,
-            AttributesToSkip = FileAttributes.None,
-            IgnoreInaccessible = false,
-        };
-        var files = new FileSystemEnumerable<string>(directory, (ref entry) => entry.ToSpecifiedFullPath(), options)
-        {
-            ShouldIncludePredicate = (ref entry) => !entry.IsDirectory || entry.Attributes.HasFlag(FileAttributes.ReparsePoint),
-            ShouldRecursePredicate = (ref entry) => entry.FileName is not ".git" && !entry.Attributes.HasFlag(FileAttributes.ReparsePoint),
-        };
-        // Of --pin and --no-pin, the option with the longer path applies.
-        var inside = this with { Unpinned = [.. Unpinned.Where(name => name != "" && !Contains(name, directory))] };
-        var paths = files.Where(path => !inside.IsExempt(path)).Take(FileDigest.MostFiles + 1).ToList();
-        FileDigest.RequireFew(paths, $"files in {directory}");
-        return paths.Order(StringComparer.Ordinal);
-    }
-
-    private static bool Contains(string directory, string path)
-    {
-        var relative = Path.GetRelativePath(directory, path);
-        return !Path.IsPathRooted(relative) && relative.Split(Path.DirectorySeparatorChar)[0] != "..";
-    }
+    public IEnumerable<string> FilesIn(string pinned, CancellationToken cancellationToken) => Directory.Exists(pinned)
+        ? DirectoryFiles.List(pinned, Exempt, MostPinnedFiles, cancellationToken).Order(StringComparer.Ordinal)
+        : [PinSet.KeyOf(pinned)];
 
     private static bool Names(IEnumerable<string> names, string path) =>
         names.Any(name => name == path || (name is not ("" or "-") && path != "-" && RealPathOf(name) == RealPathOf(path)));

@@ -3,7 +3,7 @@ namespace Approvals.Cli.Pins.Files;
 /// <summary>What a file is to a command. A later member takes precedence if a command names a file twice.</summary>
 internal enum FileRole
 {
-    /// <summary>A binary program, or a manifest or variables file. It is pinned, and its name is shown.</summary>
+    /// <summary>Any other file or directory that the command names. It is pinned, and its name is shown.</summary>
     Data,
 
     /// <summary>A script or input that may run, but that may also hold secrets. It is pinned, and approvers are warned.</summary>

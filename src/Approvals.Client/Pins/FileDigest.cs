@@ -1,24 +1,27 @@
 using System.Security.Cryptography;
 using System.Text;
-using Approvals.Cli.Arguments;
 
-namespace Approvals.Cli.Pins;
+namespace Approvals.Client.Pins;
 
 /// <summary>Hashes files for comparisons on this machine.</summary>
 internal static class FileDigest
 {
     public const string Unreadable = "unreadable";
 
-    public const int MostFiles = 10_000;
+    /// <summary>A larger file or directory is compared by its <see cref="FileStamp"/>, unless the user has pinned it.</summary>
+    public const long LargestHashed = 64L << 20;
 
-    private const long MostBytes = 1L << 30;
+    /// <summary>Hashes a small file, and does not read a large one.</summary>
+    public static string OfNamed(string path, CancellationToken cancellationToken) =>
+        FileStamp.LengthOf(path) > LargestHashed ? FileStamp.Of(path) : Of(path, cancellationToken);
 
-    /// <param name="noun">Names the files in the message.</param>
-    /// <exception cref="IOException">The files would take too long to hash.</exception>
-    public static void RequireFew(List<string> paths, string noun)
+    /// <summary>Reads the file in the same way as for the earlier digest.</summary>
+    /// <param name="earlier">Null if the file was not pinned.</param>
+    public static bool Matches(string path, string? earlier, CancellationToken cancellationToken)
     {
-        if (paths.Count > MostFiles || paths.Select(path => new FileInfo(path)).Sum(file => file.Exists ? file.Length : 0) > MostBytes)
-            throw new IOException($"there are more than 10,000 {noun}, or more than 1 GiB of them");
+        if (earlier is null)
+            return false;
+        return earlier == (FileStamp.IsStamp(earlier) ? FileStamp.Of(path) : Of(path, cancellationToken));
     }
 
     /// <summary>A text that changes with the file's content, its permission to execute, and its target if it is a link.</summary>

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
 
-namespace Approvals.Cli.Arguments;
+namespace Approvals.Client.Pins;
 
 /// <summary>Opens files as a command would, and without blocking.</summary>
 internal static partial class RegularFile
