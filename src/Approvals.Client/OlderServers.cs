@@ -49,6 +49,14 @@ internal static class OlderServers
             repeater.SendAsync(Call.Get($"api/approvals/{approval.Id:D}{route}"), ClientJson.Default.Approval, cancellationToken);
     }
 
+    /// <summary>True if a create failed because the server, or the request that has its key, does not know <c>execution</c>.</summary>
+    public static bool LacksExecution(ApprovalsException refusal) => refusal.Code switch
+    {
+        ErrorCodes.InvalidRequest => refusal.Problem?.Errors?.ContainsKey("execution") == true,
+        ErrorCodes.IdempotencyKeyReused => refusal.Problem?.Approval is { Execution: null },
+        _ => false,
+    };
+
     /// <summary>The code for a decision that an older server stored, or that an older client sent.</summary>
     public static string? ReasonCodeOf(Decision decision)
     {

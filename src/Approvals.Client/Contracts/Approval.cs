@@ -45,6 +45,9 @@ public sealed record Approval
     /// <summary>The request whose run holds the concurrency group, so that a start waits; null if there is none.</summary>
     public Guid? Running { get; set; }
 
+    /// <summary>What a workflow runs under the approval; null if the request does not say, and in lists.</summary>
+    public Execution? Execution { get; set; }
+
     /// <summary>Whether the approval stopped being valid because a newer request has started. The server then calls it revoked.</summary>
     internal bool IsSuperseded => Status == ApprovalStatus.Approved && Revoked is null && SupersededBy is not null;
 

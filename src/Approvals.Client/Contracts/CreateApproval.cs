@@ -58,6 +58,9 @@ public sealed record CreateApproval
     /// <summary>The job that the request belongs to: one line of at most 200 characters.</summary>
     public string? JobId { get; set; }
 
+    /// <summary>What a workflow runs under the approval. The orchestrator sets this. Servers before 0.6.0 refuse it.</summary>
+    public Execution? Execution { get; set; }
+
     /// <summary>At most 50 tags, value by key; each key and each value is one line of at most 200 characters.</summary>
     public IReadOnlyDictionary<string, string>? Tags { get; set; }
 
