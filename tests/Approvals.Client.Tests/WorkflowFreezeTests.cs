@@ -99,7 +99,14 @@ public sealed class WorkflowFreezeTests(ServiceProcess service) : IDisposable, I
     {
         public string? Describe(Job job) => "./deploy.sh";
 
-        public string DigestOfFiles(Job job) => test.files;
+        public JobPins? Pin(CoveredJobs jobs, CancellationToken cancellationToken) =>
+            new(null, new(StringComparer.Ordinal) { ["data"] = test.files });
+
+        public IEnumerable<string> FindChanges(
+            CoveredJobs jobs, IReadOnlyDictionary<string, string> pinned, CancellationToken cancellationToken) =>
+            pinned["data"] == test.files ? [] : ["data"];
+
+        public IEnumerable<string> ScriptsOf(Job job) => [];
 
         public async Task<JobResult> RunAsync(JobRun run, CancellationToken cancellationToken)
         {

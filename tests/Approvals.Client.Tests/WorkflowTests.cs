@@ -212,7 +212,7 @@ public sealed class WorkflowTests : IAsyncLifetime
         var invalid = await Should.ThrowAsync<InvalidWorkflowException>(() => Orchestrator().ExecuteAsync(workflow));
         invalid.Errors.ShouldBe([
             "The workflow has an unknown field 'version'. Valid fields: id, jobs.",
-            "Job 'deploy' has an unknown field 'depends'. Valid fields: id, type, dependencies, config.",
+            "Job 'deploy' has an unknown field 'depends'. Valid fields: id, type, dependencies, config, safeToRepeat.",
             "2 jobs have the ID 'build'.",
             "Job 'ask' depends on 'biuld', which does not exist.",
             "These jobs have a circular dependency: circle, square.",
@@ -243,6 +243,10 @@ public sealed class WorkflowTests : IAsyncLifetime
     [InlineData("""{"title":"t","initiator":"group:ops"}""", "'initiator' must be user:NAME.")]
     [InlineData("""{"title":"t","alsoStartedBy":["group:ops"]}""", "'alsoStartedBy' must be a list of at most ten user:NAME.")]
     [InlineData("""{"title":"t","validForMs":0}""", "'validForMs' must be at least 1 millisecond.")]
+    [InlineData("""{"title":"t","timeoutMs":"60000"}""",
+        "'timeoutMs' must be between 0 and ten years, in milliseconds. Write 60000 without quotes.")]
+    [InlineData("""{"title":"t","requireComment":"true"}""", "'requireComment' must be true or false. Write true without quotes.")]
+    [InlineData("""{"title":"t","execution":{}}""", "'execution' is set by the workflow runner.")]
     [InlineData("""{"title":null}""", "'title' is required.")]
     [InlineData("""{"title":"t","timeoutAction":"escalate","escalation":null}""", "'escalation' is required when 'timeoutAction' is escalate.")]
     public void Approval_that_the_service_would_refuse_is_reported(string config, string error) => ErrorsOf(config).ShouldBe(["Job 'ask': " + error]);

@@ -64,9 +64,9 @@ internal sealed class AutomaticPins
         void Unpin(UsedFile directory, string reason) => Files[Files.IndexOf(directory)] = directory with { UnpinnedReason = reason };
     }
 
-    /// <summary>Compares the state that <see cref="Pin"/> has read with an earlier state.</summary>
+    /// <summary>Compares the state that <see cref="Pin"/> has read with an earlier one. It adds what other commits changed.</summary>
     public List<string> ChangesSince(IReadOnlyDictionary<string, string> before, CancellationToken cancellationToken) =>
-        Compare(before, new(Digests, StringComparer.Ordinal), Checkouts.All, cancellationToken);
+        Compare(before, Digests, Checkouts.All, cancellationToken);
 
     /// <returns>A sentence about what has changed since <see cref="Pin"/>; null if nothing has.</returns>
     public string? FindChange(CancellationToken cancellationToken)
@@ -161,14 +161,8 @@ internal sealed class AutomaticPins
             digests[KeyOf(file.Path)] = FileDigest.OfNamed(file.Path, cancellationToken);
         foreach (var directory in named[true])
         {
-            try
-            {
-                AddDirectory(digests, directory.Path, withDatabases.Exempt, cancellationToken);
-            }
-            catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
-            {
-                onUnlisted(directory, $"it cannot be listed ({failure.Message.TrimEnd('.')})");
-            }
+            if (TryAddDirectory(digests, directory.Path, withDatabases.Exempt, cancellationToken) is { } reason)
+                onUnlisted(directory, reason);
         }
 
         return digests;

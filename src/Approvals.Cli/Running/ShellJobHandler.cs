@@ -1,7 +1,9 @@
 using System.Text.Json;
 using Approvals.Cli.Pins;
 using Approvals.Cli.Pins.Files;
+using Approvals.Client.Pins;
 using Approvals.Client.Workflows;
+using Approvals.Common.Checkouts;
 using Approvals.Common.Text;
 
 namespace Approvals.Cli.Running;
@@ -40,16 +42,31 @@ internal sealed class ShellJobHandler(
         : CommandJobHandler.WithConfig(CommandOf(job)!.TrimEnd('\n'), job.Config, except: "run")
             + JobFiles.Describe(CommandOf(job)!, choices);
 
-    public JobPins? Pin(IEnumerable<Job> jobs, CancellationToken cancellationToken)
+    public JobPins? Pin(CoveredJobs jobs, CancellationToken cancellationToken)
     {
-        var texts = jobs.Where(job => !IsEmpty(job)).Select(job => CommandOf(job)!).Order(StringComparer.Ordinal).ToList();
-        if (texts.Count == 0)
+        if (Read(jobs, cancellationToken) is not var (pins, checkouts))
             return null;
-        var pins = new AutomaticPins(() => [.. texts.Distinct(StringComparer.Ordinal).SelectMany(JobFiles.Of)], choices, git);
-        var lines = pins.Pin(withUntracked: false, ciCommit, cancellationToken).Concat(pins.ListFiles(choices.Pinned))
-            .Append("The files are checked before the first job starts and when the run resumes, but not between jobs.");
-        return new JobPins(HiddenCharacters.MarkLine(string.Join(' ', lines)), string.Join('\0', pins.Digests));
+        var lines = checkouts.Concat(pins.ListFiles(choices.Pinned)).Concat(ListUnpinned(pins.Files))
+            .Append("The files are checked before the first job and after any wait. Each job's scripts are checked before that job.");
+        return new JobPins(HiddenCharacters.MarkLine(string.Join(' ', lines)), pins.Digests);
     }
+
+    public IEnumerable<string> FindChanges(
+        CoveredJobs jobs, IReadOnlyDictionary<string, string> pinned, CancellationToken cancellationToken)
+    {
+        if (Read(jobs, cancellationToken) is not var (pins, _))
+            return [];
+        var spent = FilesOf(jobs.Finished).FindAll(IsPinnedData);
+        return pins.ChangesSince(pinned, cancellationToken).Where(key => !IsNamedBy(spent, key) || IsStillPinned(key));
+
+        bool IsStillPinned(string key) => pins.Digests.ContainsKey(key) || !Path.Exists(key);
+
+        static bool IsNamedBy(List<UsedFile> files, string key) => files.Exists(file => PinSet.IsIn(file.Path, key));
+    }
+
+    public IEnumerable<string> ScriptsOf(Job job) => JobFiles.CodeOf(CommandOf(job) ?? "")
+        .Where(file => file.UnpinnedReason is null && !choices.IsUnpinned(file.Path))
+        .Select(file => file.Path);
 
     public async Task<JobResult> RunAsync(JobRun run, CancellationToken cancellationToken)
     {
@@ -68,6 +85,31 @@ internal sealed class ShellJobHandler(
             await signals.SettleAsync(cancellationToken);
         return result;
     }
+
+    private static bool IsPinnedData(UsedFile file) => file is { Role: FileRole.Data, UnpinnedReason: null };
+
+    /// <returns>The pins, and the lines about their checkouts; null if no job has a command.</returns>
+    private (AutomaticPins Pins, List<string> Lines)? Read(CoveredJobs jobs, CancellationToken cancellationToken)
+    {
+        if (jobs.Remaining.Concat(jobs.Finished).All(IsEmpty))
+            return null;
+        // A finished job may have written the data that it names.
+        var files = CommandScan.Merge([.. FilesOf(jobs.Remaining), .. FilesOf(jobs.Finished).Where(file => !IsPinnedData(file))]);
+        var pins = new AutomaticPins(() => files, choices, git);
+        var lines = pins.Pin(withUntracked: false, ciCommit, cancellationToken);
+        // Approvers read the exemptions, so a resumed run cannot add one.
+        foreach (var path in choices.Unpinned)
+            pins.Digests[$"the option --no-pin {path}"] = "";
+        return (pins, lines);
+    }
+
+    private List<UsedFile> FilesOf(IEnumerable<Job> jobs) =>
+        [.. jobs.Select(CommandOf).OfType<string>().Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).SelectMany(JobFiles.Of)];
+
+    private IEnumerable<string> ListUnpinned(List<UsedFile> files) => files
+        .Where(file => file.Role == FileRole.Data && (file.UnpinnedReason is not null || choices.IsUnpinned(file.Path)))
+        .GroupBy(file => file.UnpinnedReason ?? "the requester left it out", file => file.Path, StringComparer.Ordinal)
+        .Select(paths => $"Not pinned, because {paths.Key}: {CheckoutReport.List([.. paths], paths.Count())}.");
 
     private static bool ResemblesApproval(string type) =>
         type.Length >= ShortestMisspelling && Nearest.Of(type, [WorkflowCommand.ApprovalType]) is not null;

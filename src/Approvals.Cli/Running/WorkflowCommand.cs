@@ -43,15 +43,25 @@ internal static class WorkflowCommand
             HelpName = "PATH",
         };
         var unpinned = RunCommand.NoPinOption();
+        var askAgain = new Option<bool>("--ask-again")
+        {
+            Description = "When resuming, request an approval again if it was rejected, cancelled or revoked.",
+        };
         var command = new Command("run", "Run a workflow. Jobs that depend on a rejected request are skipped.")
         {
-            file, commands, journal, runId, pinned, unpinned,
+            file, commands, journal, runId, askAgain, pinned, unpinned,
         };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var workflow = Read(await session.Terminal.ReadAsync(parsed.GetValue(file)!, cancellationToken), parsed.GetValue(file)!);
             var progress = new TextProgress(session.Terminal.Error);
-            var options = new WorkflowOptions { JournalFile = parsed.GetValue(journal), Progress = progress };
+            var options = new WorkflowOptions
+            {
+                JournalFile = parsed.GetValue(journal),
+                Progress = progress,
+                AskAgain = parsed.GetValue(askAgain),
+                AskAgainName = askAgain.Name,
+            };
             var orchestrator = new WorkflowOrchestrator(options);
             var types = workflow.Jobs.Select(job => job.Type).Where(type => type != ApprovalType).Distinct().ToList();
             // Because a job without a command may mark a step, a mistyped type would leave its jobs out and still succeed.
@@ -83,23 +93,14 @@ internal static class WorkflowCommand
                 throw new UsageException(string.Join(Environment.NewLine, errors));
             foreach (var warning in workflow.Jobs.Where(job => job.Type != ApprovalType).Select(shell.WarningFor).OfType<string>())
                 session.Terminal.Tell(warning);
-            var name = NameRun(session, parsed.GetValue(runId), options.JournalFile);
-            var result = await orchestrator.ExecuteAsync(workflow, name, cancellationToken);
+            if (parsed.GetValue(runId) is null && options.JournalFile is null)
+                options.OnRunId = id => session.Terminal.Tell($"To resume after an interruption, run the command again with --run-id {id}");
+            var result = await orchestrator.ExecuteAsync(workflow, parsed.GetValue(runId), cancellationToken);
             var report = WorkflowReport.Of(result);
             session.Print(parsed, View(result), () => JsonSerializer.Serialize(report, AnswerJson.Default.WorkflowReport));
             return ExitCodeOf(workflow, result);
         });
         return command;
-    }
-
-    /// <returns>Null if the journal names the run.</returns>
-    private static string? NameRun(Session session, string? runId, string? journal)
-    {
-        if (runId is not null || journal is not null)
-            return runId;
-        var name = Guid.CreateVersion7().ToString();
-        session.Terminal.Tell($"To resume after an interruption, run the command again with --run-id {name}");
-        return name;
     }
 
     private static Workflow Read(string text, string source)

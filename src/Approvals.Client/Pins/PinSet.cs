@@ -17,11 +17,20 @@ internal static class PinSet
     }
 
     /// <summary>Adds the files of a directory that a command names, except logs and editors' files.</summary>
-    /// <inheritdoc cref="DirectoryFiles.List"/>
-    public static void AddDirectory(
+    /// <returns>The reason why the directory cannot be pinned; null if it is pinned.</returns>
+    public static string? TryAddDirectory(
         Dictionary<string, string> digests, string directory, IEnumerable<string> exempt, CancellationToken cancellationToken)
     {
-        var paths = DirectoryFiles.List(directory, exempt, MostStampedFiles, cancellationToken);
+        List<string> paths;
+        try
+        {
+            paths = DirectoryFiles.List(directory, exempt, MostStampedFiles, cancellationToken);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            return $"it cannot be listed ({failure.Message.TrimEnd('.')})";
+        }
+
         paths.RemoveAll(FileKinds.IsTemporary);
         var isSmall = paths.Count <= MostHashedFiles && paths.Sum(FileStamp.LengthOf) <= FileDigest.LargestHashed;
         digests.EnsureCapacity(digests.Count + paths.Count);
@@ -30,6 +39,8 @@ internal static class PinSet
             cancellationToken.ThrowIfCancellationRequested();
             digests[path] = isSmall ? FileDigest.Of(path, cancellationToken) : FileStamp.Of(path);
         }
+
+        return null;
     }
 
     /// <summary>The files that were added, changed or removed, in order.</summary>

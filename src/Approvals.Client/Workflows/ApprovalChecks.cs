@@ -4,9 +4,9 @@ using Approvals.Client.Starting;
 namespace Approvals.Client.Workflows;
 
 /// <summary>Asks the handlers whether granted approvals are still valid, and starts jobs under them.</summary>
+/// <param name="askAgain">See <see cref="WorkflowOptions.AskAgain"/>.</param>
 internal sealed class ApprovalChecks(
-    IReadOnlyDictionary<string, IJobHandler> handlers, RunJournal journal, ResultReporter reporter, Action<Job, string> report,
-    CancellationToken stop)
+    ApprovalJobs gates, RunJournal journal, ResultReporter reporter, Action<Job, string> report, bool askAgain, CancellationToken stop)
 {
     private const int MaxCheckPasses = 3;
 
@@ -73,14 +73,18 @@ internal sealed class ApprovalChecks(
 
     private async Task<ApprovalLapse?> TryCheckAsync(GrantedApproval approval)
     {
-        var failure = await HandlerOf(approval).CheckAsync(approval.Result, stop).ConfigureAwait(false);
+        // A superseded run must not ask again, because its new request would be the newest of the group.
+        var check = approval.Change is null
+            ? HandlerOf(approval).CheckAsync(approval.Result, stop)
+            : HandlerOf(approval).CheckOrderAsync(approval.Result, journal.Collector, stop);
+        var failure = await check.ConfigureAwait(false);
         // A check cannot know that the newer request belongs to the same run. The start does.
         if (failure?.SupersededBy is { } newer && reporter.IsOwn(newer))
             failure = null;
         // An approval of other values is requested again like an expired one. A revocation still stops the job.
         if (failure is null or { ErrorCode: ErrorCodes.Frozen } && approval.Change is not null)
             failure = JobResult.Failure("An approved output or command has changed.") with { ErrorCode = ErrorCodes.Expired };
-        return failure is null ? null : new ApprovalLapse(approval, failure, approval.Change ?? ApprovalLapse.Expiration);
+        return failure is null ? null : LapseOf(approval, failure, approval.Change ?? ApprovalLapse.Expiration);
     }
 
     private async Task<ApprovalLapse?> TryStartAsync(GrantedApproval approval, JobUses uses)
@@ -93,8 +97,17 @@ internal sealed class ApprovalChecks(
         }
 
         var cause = failure.ErrorCode == ErrorCodes.AlreadyCollected ? "another run has used the approval" : ApprovalLapse.Expiration;
+        return LapseOf(approval, failure, cause);
+    }
+
+    private ApprovalLapse LapseOf(GrantedApproval approval, JobResult failure, string cause)
+    {
+        var isRestored = journal.Restored.Succeeded.TryGetValue(approval.Job.Id, out var record)
+            && ApprovalOutput.Find(record.ToResult())?.ApprovalId == ApprovalOutput.Of(approval.Result).ApprovalId;
+        if (askAgain && isRestored && IsUnused(approval) && failure.ErrorCode == ErrorCodes.Revoked)
+            return new ApprovalLapse(approval, failure with { ErrorCode = ErrorCodes.Expired }, "the approval was revoked");
         return new ApprovalLapse(approval, failure, cause);
     }
 
-    private IExpiringJobHandler HandlerOf(GrantedApproval approval) => (IExpiringJobHandler)handlers[approval.Job.Type];
+    private ApprovalJobHandler HandlerOf(GrantedApproval approval) => gates.HandlerOf(approval.Job);
 }

@@ -1,10 +1,14 @@
 namespace Approvals.Client.Workflows;
 
 /// <summary>Tracks which approvals each job of a run depends on, and signals when no job can use an approval any more.</summary>
-internal sealed class ApprovalDemand : IDisposable
+internal sealed class ApprovalDemand(Workflow workflow) : IDisposable
 {
     private readonly Lock gate = new();
-    private readonly ILookup<string, string> dependents;
+
+    private readonly ILookup<string, string> dependents = workflow.Jobs
+        .SelectMany(job => job.Dependencies.Select(dependency => (Dependency: dependency, Dependent: job.Id)))
+        .ToLookup(edge => edge.Dependency, edge => edge.Dependent, StringComparer.Ordinal);
+
     private readonly Dictionary<string, string[]> required = new(StringComparer.Ordinal);
     private readonly Dictionary<string, CancellationTokenSource> signals = new(StringComparer.Ordinal);
 
@@ -14,41 +18,41 @@ internal sealed class ApprovalDemand : IDisposable
     /// <summary>The jobs that did not succeed, and all jobs after them.</summary>
     private readonly HashSet<string> blocked = new(StringComparer.Ordinal);
 
-    public ApprovalDemand(Workflow workflow, Func<Job, bool> isApproval)
-    {
-        dependents = workflow.Jobs
-            .SelectMany(job => job.Dependencies.Select(dependency => (Dependency: dependency, Dependent: job.Id)))
-            .ToLookup(edge => edge.Dependency, edge => edge.Dependent, StringComparer.Ordinal);
-        foreach (var job in workflow.InOrder())
-        {
-            var indirect = job.Dependencies.SelectMany(id => required[id]);
-            required[job.Id] = [.. indirect.Union(job.Dependencies.Where(signals.ContainsKey), StringComparer.Ordinal)];
-            if (isApproval(job))
-            {
-                signals[job.Id] = new CancellationTokenSource();
-                users[job.Id] = new HashSet<string>(StringComparer.Ordinal);
-                // An approval is only a means for the jobs after it. If there are none, its decision is a result of the workflow.
-                if (dependents.Contains(job.Id))
-                    continue;
-                users[job.Id].Add(job.Id);
-            }
+    private readonly HashSet<string> started = new(StringComparer.Ordinal);
 
-            foreach (var approval in required[job.Id])
-                users[approval].Add(job.Id);
+    /// <summary>Finds the approvals of each job. Call it again if another job turns out to be an approval.</summary>
+    public void Plan(Func<Job, bool> isApproval)
+    {
+        lock (gate)
+        {
+            foreach (var job in workflow.InOrder())
+                Add(job, isApproval(job));
         }
     }
 
     /// <summary>The approval jobs that a job depends on, directly or indirectly.</summary>
-    public IReadOnlyList<string> RequiredBy(string job) => required[job];
+    public IReadOnlyList<string> RequiredBy(string job)
+    {
+        lock (gate)
+            return required[job];
+    }
 
-    /// <summary>A token that is cancelled when no job can use the approval. It is never cancelled for other jobs.</summary>
-    public CancellationToken Unneeded(string job) => signals.GetValueOrDefault(job)?.Token ?? CancellationToken.None;
+    /// <summary>A token that is cancelled when no job can use the approval.</summary>
+    public CancellationToken Unneeded(string approvalJob)
+    {
+        lock (gate)
+        {
+            var isUnneeded = users[approvalJob].Count > 0 && users[approvalJob].All(blocked.Contains);
+            return isUnneeded ? new CancellationToken(canceled: true) : signals[approvalJob].Token;
+        }
+    }
 
     /// <summary>Records that a job has passed its check or was restored from the journal, and so needs its approvals no more.</summary>
     public void Start(string job)
     {
         lock (gate)
         {
+            started.Add(job);
             foreach (var approval in required[job])
                 users[approval].Remove(job);
         }
@@ -78,5 +82,24 @@ internal sealed class ApprovalDemand : IDisposable
     {
         foreach (var signal in signals.Values)
             signal.Dispose();
+    }
+
+    private void Add(Job job, bool isApproval)
+    {
+        var indirect = job.Dependencies.SelectMany(id => required[id]);
+        required[job.Id] = [.. indirect.Union(job.Dependencies.Where(signals.ContainsKey), StringComparer.Ordinal)];
+        if (isApproval)
+        {
+            if (!signals.ContainsKey(job.Id))
+                signals[job.Id] = new CancellationTokenSource();
+            users[job.Id] = new HashSet<string>(StringComparer.Ordinal);
+            // An approval is only a means for the jobs after it. If there are none, its decision is a result of the workflow.
+            if (dependents.Contains(job.Id))
+                return;
+            users[job.Id].Add(job.Id);
+        }
+
+        foreach (var approval in started.Contains(job.Id) ? [] : required[job.Id])
+            users[approval].Add(job.Id);
     }
 }

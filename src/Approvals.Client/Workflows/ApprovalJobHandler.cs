@@ -14,7 +14,7 @@ namespace Approvals.Client.Workflows;
 /// The <c>contextFrom</c> field adds outputs of the job's dependencies to the context, as in <c>{"digest": "/build/digest"}</c>.
 /// </summary>
 /// <param name="client">The client that creates the approval.</param>
-public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHandler, IExpiringJobHandler
+public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHandler
 {
     /// <summary>CI systems kill a process a few seconds after they signal it.</summary>
     private static readonly TimeSpan CreationGrace = TimeSpan.FromSeconds(5);
@@ -47,6 +47,7 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
     /// <exception cref="ApprovalsException">The service refuses the request.</exception>
     public async Task<JobResult> RunAsync(JobRun run, CancellationToken cancellationToken)
     {
+        run = run.AsApproval?.Invoke(this, run) ?? run;
         var config = run.Job.Config.Deserialize(ClientJson.Default.CreateApproval) ?? throw new JsonException("An approval job requires 'config'.");
         var request = config with { WorkflowId = config.WorkflowId ?? run.WorkflowId, JobId = config.JobId ?? run.Job.Id };
         request.Concurrency = GateOrder.ConcurrencyOf(request, run);
@@ -64,9 +65,11 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
         }
 
         var result = await AskAsync(request, key, run, cancellationToken).ConfigureAwait(false);
-        return result.Status == JobStatus.Succeeded
-            ? JobResult.Success(ToJson(ApprovalOutput.Of(result) with { Context = values, CommandsHash = run.Scope?.Commands.Hash }))
-            : result;
+        if (result.Status != JobStatus.Succeeded)
+            return result;
+        var output = ToJson(ApprovalOutput.Of(result) with { Context = values, CommandsHash = run.Scope?.Commands.Hash });
+        run.OnApproved?.Invoke(output);
+        return JobResult.Success(output);
     }
 
     /// <summary>Reports a result. A server older than 0.3.0 cannot store it, which is not an error.</summary>
@@ -120,16 +123,35 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
         }
     }
 
-    Task<JobResult?> IExpiringJobHandler.CheckAsync(JobResult result, CancellationToken cancellationToken) =>
+    /// <returns>Null if the result is still valid. Otherwise, a failure with <see cref="JobResult.ErrorCode"/>.</returns>
+    internal Task<JobResult?> CheckAsync(JobResult result, CancellationToken cancellationToken) =>
         FindFailureAsync(client.Starts.TryCheckAsync(ApprovalOutput.Of(result).ApprovalId, cancellationToken));
 
-    Task<JobResult?> IExpiringJobHandler.StartAsync(JobResult result, string runKey, CancellationToken cancellationToken) =>
+    /// <summary>Like <see cref="CheckAsync"/>, but also takes the result for the run with this key.</summary>
+    internal Task<JobResult?> StartAsync(JobResult result, string runKey, CancellationToken cancellationToken) =>
         FindFailureAsync(client.Starts.TryStartAsync(ApprovalOutput.Of(result).ApprovalId, runKey, reportsResult: true, cancellationToken));
 
-    StartWait IExpiringJobHandler.CreateWait(JobResult result, Action<string> report) =>
+    /// <summary>Also checks whether a used approval is superseded, which only a repeated start shows.</summary>
+    internal Task<JobResult?> CheckOrderAsync(JobResult result, string runKey, CancellationToken cancellationToken)
+    {
+        return FindFailureAsync(AttemptAsync(ApprovalOutput.Of(result).ApprovalId));
+
+        async Task<Approval> AttemptAsync(Guid id)
+        {
+            var approval = await client.GetAsync(id, cancellationToken).ConfigureAwait(false);
+            return approval is { CollectedAt: not null, Concurrency: not null }
+                ? await client.Starts.TryStartAsync(id, runKey, reportsResult: false, cancellationToken).ConfigureAwait(false)
+                : await client.Starts.TryCheckAsync(id, cancellationToken).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Creates the state of the waits that one job needs for this result.</summary>
+    internal StartWait CreateWait(JobResult result, Action<string> report) =>
         client.Starts.CreateWait(ApprovalOutput.Of(result).ApprovalId, report);
 
-    async Task<JobResult?> IExpiringJobHandler.WaitAsync(StartWait wait, ApprovalsException obstacle, CancellationToken cancellationToken)
+    /// <summary>Waits after a failure with a <see cref="JobResult.Obstacle"/>. A check or a start must follow.</summary>
+    /// <returns>Null unless the wait failed.</returns>
+    internal async Task<JobResult?> WaitAsync(StartWait wait, ApprovalsException obstacle, CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, CiJob?.Cancelled ?? CancellationToken.None);
         try
@@ -268,113 +290,4 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
 
     private static JsonElement ToJson(ApprovalOutput output) =>
         JsonSerializer.SerializeToElement(output, WorkflowJson.Default.ApprovalOutput);
-}
-
-/// <summary>
-/// Finds what is wrong with the settings of an approval job. The service checks them too, but only when the job runs, and then the jobs before it have run.
-/// </summary>
-internal static class ApprovalConfig
-{
-    private const long TenYearsMs = 3650L * 24 * 60 * 60 * 1000;
-
-    private const string Principals = "user:NAME, group:NAME or service:NAME";
-
-    private static readonly string[] Channels = ["slack", "email", "webhook", "in-app", "teams", "discord"];
-
-    private static readonly string[] PrincipalKinds = ["user:", "group:", "service:"];
-
-    /// <summary>What the value of a field must be, and whether it is. The value has the right type.</summary>
-    private static readonly Dictionary<string, (string Rule, Func<JsonElement, bool> IsValid)> Rules = new(StringComparer.Ordinal)
-    {
-        ["title"] = ("a single line of 1 to 200 characters", title => IsLine(title.GetString()!)),
-        ["timeoutMs"] = ("between 0 and ten years, in milliseconds", timeout => timeout.GetDecimal() is >= 0 and <= TenYearsMs),
-        ["requireMinApprovers"] = ("between 1 and 500", IsCount),
-        ["requireMinRejections"] = ("between 1 and 500", IsCount),
-        ["approvers"] = ($"a list of {Principals}", HasOnlyPrincipals),
-        ["stages"] = ($"a list of stages whose rules specify {Principals} in 'from'", HasOnlyPrincipals),
-        ["escalation"] = ($"a list of levels that specify {Principals} in 'to'", HasOnlyPrincipals),
-        ["notifyUsers"] = ("a list of email addresses", users => users.EnumerateArray().All(user => user.GetString()?.Trim('@').Contains('@') == true)),
-        ["notifyChannels"] = ($"a list of {string.Join(", ", Channels)}", channels => channels.EnumerateArray().All(channel => Channels.Contains(channel.GetString(), StringComparer.Ordinal))),
-        ["initiator"] = ("user:NAME", initiator => IsPrincipal(initiator.GetString()!, "user:")),
-        ["alsoStartedBy"] = ("a list of at most ten user:NAME", IsStarterList),
-        ["validForMs"] = ("at least 1 millisecond", time => time.GetDecimal() >= 1),
-        ["notBefore"] = ("a time with an offset, such as 2026-01-31T22:00:00+01:00", time => HasOffset(time.GetDateTime())),
-        ["waitsForMs"] = ("at least 1 millisecond", time => time.GetDecimal() >= 1),
-        ["context"] = ("an object", IsObject),
-        ["autoApprove"] = ("an object with a condition, such as {\"path\": \"/environment\", \"op\": \"eq\", \"value\": \"staging\"}", IsObject),
-    };
-
-    public static IEnumerable<string> FindErrors(JsonElement config)
-    {
-        if (config.ValueKind != JsonValueKind.Object)
-            return ["An approval job requires a 'config' object with at least a 'title'."];
-        var errors = config.EnumerateObject()
-            .Where(field => field.Name != ContextReferences.Field)
-            .Select(ErrorOf)
-            .OfType<string>()
-            .ToList();
-        if (!Has(config, "title"))
-            errors.Insert(0, "'title' is required.");
-        if (IsEscalating(config) && !Has(config, "escalation"))
-            errors.Add("'escalation' is required when 'timeoutAction' is escalate.");
-        if (Has(config, "stages") && (Has(config, "approvers") || Has(config, "requireMinApprovers")))
-            errors.Add("'stages' cannot be combined with 'approvers' or 'requireMinApprovers'.");
-        return errors;
-    }
-
-    /// <returns>What is wrong with one field; null when nothing is.</returns>
-    private static string? ErrorOf(JsonProperty field)
-    {
-        if (ClientJson.Default.CreateApproval.Properties.FirstOrDefault(property => property.Name == field.Name) is not { } known)
-            return $"'{field.Name}' is not a known field.";
-        if (field.Value.ValueKind == JsonValueKind.Null)
-            return null;
-        try
-        {
-            field.Value.Deserialize(ClientJson.Default.GetTypeInfo(known.PropertyType)!);
-        }
-        catch (JsonException)
-        {
-            return $"'{field.Name}' must be {(Rules.TryGetValue(field.Name, out var expected) ? expected.Rule : Describe(known.PropertyType))}.";
-        }
-
-        return Rules.TryGetValue(field.Name, out var rule) && !rule.IsValid(field.Value) ? $"'{field.Name}' must be {rule.Rule}." : null;
-    }
-
-    private static string Describe(Type type) => (Nullable.GetUnderlyingType(type) ?? type) switch
-    {
-        { IsEnum: true } choice => "one of " + string.Join(", ", Enum.GetNames(choice).Select(name => name.ToLowerInvariant())),
-        var plain when plain == typeof(string) => "a string",
-        var plain when plain == typeof(bool) => "true or false",
-        _ => "in the format that POST /api/approvals accepts",
-    };
-
-    /// <summary>Whether a field has a value. The service takes null for an absent field.</summary>
-    private static bool Has(JsonElement config, string field) => config.TryGetProperty(field, out var value) && value.ValueKind != JsonValueKind.Null;
-
-    private static bool IsEscalating(JsonElement config) =>
-        config.TryGetProperty("timeoutAction", out var action) && action.ValueKind == JsonValueKind.String && action.ValueEquals("escalate");
-
-    private static bool IsLine(string text) => text.Length <= 200 && !string.IsNullOrWhiteSpace(text) && !text.Any(char.IsControl);
-
-    private static bool HasOffset(DateTime time) => time.Kind != DateTimeKind.Unspecified;
-
-    private static bool IsCount(JsonElement number) => number.GetDecimal() is >= 1 and <= 500;
-
-    private static bool IsStarterList(JsonElement names) =>
-        names.GetArrayLength() <= 10 && names.EnumerateArray().All(name => IsPrincipal(name.GetString() ?? "", "user:"));
-
-    private static bool IsObject(JsonElement value) => value.ValueKind == JsonValueKind.Object;
-
-    /// <summary>In approvers, stages and escalation every text that stands in a list is a principal, except in a condition.</summary>
-    private static bool HasOnlyPrincipals(JsonElement value) => value.ValueKind switch
-    {
-        JsonValueKind.Array => value.EnumerateArray().All(item => item.ValueKind == JsonValueKind.String ? IsPrincipal(item.GetString()!) : HasOnlyPrincipals(item)),
-        JsonValueKind.Object => value.EnumerateObject().All(member => member.NameEquals("when") || HasOnlyPrincipals(member.Value)),
-        _ => true,
-    };
-
-    private static bool IsPrincipal(string text) => PrincipalKinds.Any(kind => IsPrincipal(text, kind));
-
-    private static bool IsPrincipal(string text, string kind) => text.Length > kind.Length && text.StartsWith(kind, StringComparison.OrdinalIgnoreCase);
 }

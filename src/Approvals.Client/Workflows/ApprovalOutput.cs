@@ -33,11 +33,26 @@ public sealed record ApprovalOutput(
     {
         try
         {
-            return result.Output?.Deserialize(WorkflowJson.Default.ApprovalOutput) ?? throw new JsonException("The job has no output.");
+            var output = result.WrappedOutput ?? result.Output;
+            return output?.Deserialize(WorkflowJson.Default.ApprovalOutput) ?? throw new JsonException("The job has no output.");
         }
         catch (JsonException unreadable)
         {
             throw new ArgumentException("This is not the result of an approval job.", nameof(result), unreadable);
+        }
+    }
+
+    /// <returns>Null if this is not the result of an approval job.</returns>
+    internal static ApprovalOutput? Find(JobResult result)
+    {
+        try
+        {
+            var output = (result.WrappedOutput ?? result.Output)?.Deserialize(WorkflowJson.Default.ApprovalOutput);
+            return output?.ApprovalId == Guid.Empty ? null : output;
+        }
+        catch (JsonException)
+        {
+            return null;
         }
     }
 

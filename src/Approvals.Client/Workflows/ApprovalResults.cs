@@ -12,13 +12,18 @@ internal sealed class ApprovalResults
     private const int MaxListLength = 600;
 
     private readonly Lock gate = new();
-    private readonly Dictionary<string, List<string>> covered = new(StringComparer.Ordinal);
 
     /// <summary>For each job that has started, the request of each approval job that was valid at that time.</summary>
     private readonly Dictionary<string, IReadOnlyDictionary<string, Guid>> used = new(StringComparer.Ordinal);
 
-    public ApprovalResults(Workflow workflow, Func<Job, bool> isApproval)
+    private volatile Dictionary<string, List<string>> coverage = new(StringComparer.Ordinal);
+
+    public ApprovalResults(Workflow workflow, Func<Job, bool> isApproval) => Plan(workflow, isApproval);
+
+    /// <summary>Finds the jobs that each approval covers. Call it again if another job turns out to be an approval.</summary>
+    public void Plan(Workflow workflow, Func<Job, bool> isApproval)
     {
+        var covered = new Dictionary<string, List<string>>(StringComparer.Ordinal);
         // For each job, the approval jobs that cover the jobs after it.
         var passedOn = new Dictionary<string, string[]>(StringComparer.Ordinal);
         foreach (var job in workflow.InOrder())
@@ -35,12 +40,12 @@ internal sealed class ApprovalResults
                 covered[approval].Add(job.Id);
         }
 
+        coverage = covered;
+
         string[] Inherited(IEnumerable<string> jobs) => [.. jobs.SelectMany(id => passedOn[id]).Distinct(StringComparer.Ordinal)];
     }
 
-    public IEnumerable<string> ApprovalJobs => covered.Keys;
-
-    public IReadOnlyList<string> CoveredBy(string approvalJob) => covered[approvalJob];
+    public IReadOnlyList<string> CoveredBy(string approvalJob) => coverage[approvalJob];
 
     /// <summary>Records the requests under which a job starts, or ran in an earlier process.</summary>
     public void Use(string job, IReadOnlyDictionary<string, Guid> requests)
@@ -92,6 +97,9 @@ internal sealed class ApprovalResults
         var outcome = jobs.TrueForAll(job => statuses[job] == JobStatus.Succeeded) ? ResultOutcome.Succeeded : ResultOutcome.Failed;
         return new ResultReport(outcome, Message: string.Join(' ', sentences));
     }
+
+    public static ResultReport ReportOfInterrupted(IEnumerable<string> jobs) =>
+        new(ResultOutcome.Failed, Message: $"Jobs that were interrupted: {ListOf(jobs.Order(StringComparer.Ordinal))}.");
 
     private static string VerbOf(JobStatus status) => status switch
     {

@@ -14,6 +14,18 @@ internal sealed record ApprovalScope(string Collector, CoveredCommands Commands)
     /// <summary>Says whether the run has started a request.</summary>
     public Func<Guid, bool>? IsOwn { get; init; }
 
+    /// <inheritdoc cref="WorkflowOptions.AskAgain"/>
+    public bool AskAgain { get; init; }
+
+    /// <inheritdoc cref="RunJournal.MayBeResumed"/>
+    public bool MayBeResumed { get; init; }
+
+    /// <summary>The request that an earlier process created for the same commands and files; null if there is none.</summary>
+    public Guid? LastRequest { get; init; }
+
+    /// <summary>Receives the ID of each request that the job creates or finds.</summary>
+    public Action<Guid>? OnRequest { get; init; }
+
     /// <summary>True if a version before 0.4.0 may have created the request, with another kind of key and without the commands.</summary>
     public bool MayHaveEarlierRequest { get; init; }
 }

@@ -1,8 +1,10 @@
 using System.Collections.Concurrent;
+using Approvals.Client.Contracts;
+using Approvals.Domain.Json;
 
 namespace Approvals.Client.Workflows;
 
-/// <summary>Describes the commands and files that each approval job is for, and detects changes since its approval.</summary>
+/// <summary>Records the commands and files that each approval job is for, and detects changes since its request.</summary>
 internal sealed class ApprovalSubjects(
     IReadOnlyDictionary<string, Job> jobs,
     IReadOnlyDictionary<string, IJobHandler> handlers,
@@ -10,32 +12,105 @@ internal sealed class ApprovalSubjects(
     RunJournal journal,
     CancellationToken stop)
 {
-    /// <summary>The commands of each approval job as its first job found them. The jobs can change the files themselves.</summary>
-    private readonly ConcurrentDictionary<string, Lazy<CoveredCommands>> commands = new(StringComparer.Ordinal);
+    private const string OtherSubject = "the approval is for other commands or files";
 
-    /// <summary>Reads the files as they are now. A job that is not an approval covers no commands.</summary>
-    public CoveredCommands CommandsOf(Job job)
+    private readonly CoveredFiles files = new(handlers, journal, stop);
+
+    /// <summary>Whether each request matched when its first job was due. After that, the jobs can change files themselves.</summary>
+    private readonly ConcurrentDictionary<Guid, Lazy<bool>> matches = new();
+
+    /// <summary>Reads the commands and files for a request, and records them in the journal.</summary>
+    /// <param name="dependencies">The results of the approval job's dependencies.</param>
+    public CoveredCommands Record(Job gate, IReadOnlyDictionary<string, JobResult> dependencies)
     {
-        var ids = handlers[job.Type] is ApprovalJobHandler ? approvalResults.CoveredBy(job.Id) : [];
-        var covered = ids.Select(id => (Job: jobs[id], By: handlers[jobs[id].Type]));
-        var described = covered.Select(one => (one.Job.Id, one.By.Describe(one.Job), (one.By as IFileJobHandler)?.DigestOfFiles(one.Job)));
-        var withFiles = covered.Where(one => one.By is IFileJobHandler).GroupBy(one => (IFileJobHandler)one.By, one => one.Job);
-        var pins = withFiles.Select(group => group.Key.Pin(group, stop)).OfType<JobPins>().SingleOrDefault();
-        // The result of another handler can lapse during the wait, and its job then runs again.
-        return new(described, pins, id => handlers[jobs[id].Type] is IFileJobHandler && journal.Find(id) is not null);
+        var covered = CoveredBy(gate);
+        var pins = files.Pin(covered);
+        var described = Describe(covered);
+        var commands = new CoveredCommands(described, pins, id => files.IsFinished(jobs[id]));
+        var outputs = ContextReferences.ValuesOf(gate, dependencies) is { } values ? CanonicalJson.Hash(values) : null;
+        // New outputs describe the new files.
+        var earlier = journal.Current.Subjects.TryGetValue(gate.Id, out var last) && last.Outputs == outputs ? last : null;
+        var changed = earlier?.ChangedFiles ?? [];
+        if (earlier is not null && earlier.Hash != commands.Hash)
+            changed = [.. files.FindChanges(covered, earlier.Files).Union(changed, StringComparer.Ordinal)];
+        if (earlier?.Hash != commands.Hash || journal.Find(gate.Id) is not null)
+        {
+            var hashes = described.ToDictionary(job => job.JobId, job => CoveredCommands.HashOf(job.Command!), StringComparer.Ordinal);
+            var subject = new SubjectRecord(gate.Id, commands.Hash, hashes, CoveredFiles.DigestsOf(pins), outputs, changed);
+            journal.Append(new JobRecord { Asking = subject });
+        }
+
+        var unfinished = covered.Select(job => job.Id).Where(id => journal.Find(id) is null);
+        return commands with
+        {
+            ChangedFiles = changed,
+            ContextHasOutputs = outputs is not null,
+            InterruptedJobs = [.. unfinished.Where(journal.Restored.Open.ContainsKey)],
+        };
     }
 
-    /// <returns>Null if the approval is for what would run now.</returns>
-    public string? ChangeSince(Job job, JobResult approval, Dictionary<string, JobResult> sources, bool isUsed)
+    /// <param name="next">The job that is about to start; null for an approval job, which runs nothing.</param>
+    /// <returns>Why the approval is not for what would run now; null if it is.</returns>
+    public string? ChangeSince(Job gate, JobResult approval, Dictionary<string, JobResult> sources, Job? next)
     {
-        if (ContextReferences.HaveChanged(job, approval, sources))
+        if (ContextReferences.HaveChanged(gate, approval, sources))
             return "the approval is for an earlier output";
-        if (!isUsed || ApprovalOutput.Of(approval).CommandsHash is not { } approved)
+        if (next is null)
             return null;
-        var current = commands.GetOrAdd(job.Id, _ => new(() => CommandsOf(job))).Value;
-        return approved == current.Hash ? null : "the approval is for other commands or files";
+        var output = ApprovalOutput.Of(approval);
+        if (InterruptedUnder(gate)[output.ApprovalId].FirstOrDefault() is { } interrupted)
+            return $"job '{interrupted}' was interrupted under this approval";
+        if (output.CommandsHash is not { } approved)
+            return null;
+        var subject = journal.Current.Subjects.TryGetValue(gate.Id, out var last) && last.Hash == approved ? last : null;
+        if (!matches.GetOrAdd(output.ApprovalId, new Lazy<bool>(() => Matches(gate, approved, subject))).Value)
+            return OtherSubject;
+        return subject is not null && Covers(gate, next) && files.HaveScriptsChanged(next, subject.Files) ? OtherSubject : null;
     }
 
-    /// <summary>Makes the next comparison read the files again.</summary>
-    public void Forget(Job job) => commands.TryRemove(job.Id, out _);
+    /// <summary>The covered jobs that an earlier process left unfinished and that are not safe to repeat, by their request.</summary>
+    public ILookup<Guid, string> InterruptedUnder(Job gate) => journal.Restored.Repeated.Concat(journal.Restored.Open.Values)
+        .Where(start => !start.SafeToRepeat && start.Approvals.ContainsKey(gate.Id) && Covers(gate, jobs[start.Job]))
+        .ToLookup(start => start.Approvals[gate.Id], start => start.Job);
+
+    public bool Covers(Job gate, Job job) => approvalResults.CoveredBy(gate.Id).Contains(job.Id, StringComparer.Ordinal);
+
+    /// <summary>Makes the next comparison read all files again.</summary>
+    public void Forget(JobResult approval) => matches.TryRemove(ApprovalOutput.Of(approval).ApprovalId, out _);
+
+    /// <summary>Earlier jobs may have changed the files of a used approval, so only a change during a wait is compared.</summary>
+    /// <returns>The action to call after the wait.</returns>
+    public Action BeginWait(Job gate, JobResult approval)
+    {
+        var before = CoveredFiles.DigestsOf(files.Pin(CoveredBy(gate)));
+        var commands = Describe(CoveredBy(gate));
+        return () =>
+        {
+            if (files.FindChanges(CoveredBy(gate), before).Count > 0 || !commands.SequenceEqual(Describe(CoveredBy(gate))))
+                Forget(approval);
+        };
+    }
+
+    /// <param name="subject">Null if a version before 0.6.0 asked. It recorded no interruptions, so no command matches.</param>
+    private bool Matches(Job gate, string approved, SubjectRecord? subject)
+    {
+        var covered = CoveredBy(gate);
+        if (subject is null)
+            return new CoveredCommands(Describe(covered), files.Pin(covered), _ => false).Hash == approved;
+        return covered.TrueForAll(job => files.IsFinished(job) || HashOf(job) == subject.Commands.GetValueOrDefault(job.Id))
+            && files.FindChanges(covered, subject.Files).Count == 0;
+
+        string? HashOf(Job job) => CommandOf(job) is { } command ? CoveredCommands.HashOf(command) : null;
+    }
+
+    private List<Job> CoveredBy(Job gate) => [.. approvalResults.CoveredBy(gate.Id).Select(id => jobs[id])];
+
+    private List<JobCommand> Describe(List<Job> covered) =>
+        [.. covered.Select(job => new JobCommand(job.Id, CommandOf(job))).Where(job => job.Command is not null)];
+
+    private string? CommandOf(Job job)
+    {
+        var command = handlers[job.Type].Describe(job);
+        return job.SafeToRepeat ? $"# If this job is interrupted, it runs again under the same approval.\n{command}" : command;
+    }
 }

@@ -1,6 +1,6 @@
 using System.Diagnostics;
-using System.Security.Cryptography;
 using System.Text.Json;
+using Approvals.Client.Pins;
 
 namespace Approvals.Client.Workflows;
 
@@ -11,7 +11,7 @@ namespace Approvals.Client.Workflows;
 /// <remarks>
 /// The program finds its job in the environment: <c>APPROVALS_RUN_ID</c>, <c>APPROVALS_JOB_ID</c>, <c>APPROVALS_JOB_CONFIG</c> (<see cref="Job.Config"/> as
 /// JSON), and <c>APPROVALS_JOB_INPUTS</c>, a JSON object with the <see cref="JobResult.Output"/> of each job that this one depends on.
-/// <c>APPROVALS_JOB_KEY</c> is the same each time this job of this run is started, also while a program of a process that was killed still runs.
+/// <c>APPROVALS_JOB_KEY</c> is the same for every attempt of this job in this run.
 /// <c>APPROVALS_JOB_OUTPUT</c> names a file. The <c>name=value</c> lines or the JSON object in it become the job's output.
 /// </remarks>
 /// <param name="program">The name of the program, or its path.</param>
@@ -20,6 +20,8 @@ public sealed class CommandJobHandler(string program, params string[] arguments)
 {
     private static readonly TimeSpan RestTimeout = TimeSpan.FromSeconds(5);
 
+    private readonly ProgramPins pins = new(program, arguments);
+
     /// <summary>Chooses the signal for a cancelled job; it returns null if the job has already received one.</summary>
     internal Func<Task<int?>> StopSignal { get; init; } = () => Task.FromResult<int?>(ProcessTree.TerminateSignal);
 
@@ -27,21 +29,14 @@ public sealed class CommandJobHandler(string program, params string[] arguments)
     /// <param name="job">The job.</param>
     public string Describe(Job job) => WithConfig(string.Join(' ', arguments.Prepend(program).Select(Quote)), job.Config);
 
-    /// <summary>Only a program that is given by its path is a file of the job.</summary>
-    string IFileJobHandler.DigestOfFiles(Job job)
-    {
-        if (Path.GetFileName(program) == program)
-            return "";
-        try
-        {
-            using var file = File.OpenRead(program);
-            return Convert.ToHexString(SHA256.HashData(file));
-        }
-        catch (Exception unreadable) when (unreadable is IOException or UnauthorizedAccessException)
-        {
-            return "unreadable";
-        }
-    }
+    JobPins? IFileJobHandler.Pin(CoveredJobs jobs, CancellationToken cancellationToken) =>
+        jobs.Remaining.Count == 0 ? null : pins.Read(cancellationToken);
+
+    IEnumerable<string> IFileJobHandler.FindChanges(
+        CoveredJobs jobs, IReadOnlyDictionary<string, string> pinned, CancellationToken cancellationToken) =>
+        jobs.Remaining.Count == 0 ? [] : PinSet.Differences(pinned, pins.Read(cancellationToken).Digests, cancellationToken);
+
+    IEnumerable<string> IFileJobHandler.ScriptsOf(Job job) => pins.Scripts();
 
     /// <summary>Adds the settings of a job to the description of its command, because the command can act on them.</summary>
     /// <param name="except">A setting that the description already shows.</param>
@@ -66,7 +61,7 @@ public sealed class CommandJobHandler(string program, params string[] arguments)
         var start = new ProcessStartInfo(program, arguments) { UseShellExecute = false, RedirectStandardOutput = true, RedirectStandardError = true };
         start.Environment["APPROVALS_RUN_ID"] = run.RunId;
         start.Environment["APPROVALS_JOB_ID"] = run.Job.Id;
-        start.Environment["APPROVALS_JOB_KEY"] = run.IdempotencyKey;
+        start.Environment[EarlierAttempts.KeyVariable] = run.IdempotencyKey;
         start.Environment["APPROVALS_JOB_CONFIG"] = run.Job.Config.ValueKind == JsonValueKind.Undefined ? "{}" : run.Job.Config.GetRawText();
         start.Environment["APPROVALS_JOB_INPUTS"] = InputsOf(run);
         using var output = new JobOutputFile();
@@ -76,32 +71,37 @@ public sealed class CommandJobHandler(string program, params string[] arguments)
         process.Exited += (_, _) => exited.TrySetResult();
         process.OutputDataReceived += (_, line) => Report(run, line.Data);
         process.ErrorDataReceived += (_, line) => Report(run, line.Data);
+        cancellationToken.ThrowIfCancellationRequested();
+        run.Attempt?.Begin();
         process.Start();
+        run.Attempt?.Identify(process);
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();
         try
         {
             await exited.Task.WaitAsync(cancellationToken).ConfigureAwait(false);
-            await ReadRestAsync(process, cancellationToken).ConfigureAwait(false);
         }
         catch (OperationCanceledException)
         {
             await ProcessTree.StopAsync(process, await StopSignal().ConfigureAwait(false)).ConfigureAwait(false);
-            await ReadRestAsync(process, CancellationToken.None).ConfigureAwait(false);
+            await ReadRestAsync(process).ConfigureAwait(false);
             throw;
         }
 
+        // The program has finished, so a cancellation must not lose its result.
+        run.Attempt?.NoteExit(process.ExitCode);
+        await ReadRestAsync(process).ConfigureAwait(false);
         return process.ExitCode == 0
-            ? await output.ReadAsync(cancellationToken).ConfigureAwait(false)
+            ? await output.ReadAsync(CancellationToken.None).ConfigureAwait(false)
             : JobResult.Failure($"{program} exited with code {process.ExitCode}.");
     }
 
     /// <summary>Waits for the last lines, but not for ever, because a program may leave processes in the background that keep its output open.</summary>
-    private static async Task ReadRestAsync(Process process, CancellationToken cancellationToken)
+    private static async Task ReadRestAsync(Process process)
     {
         try
         {
-            await process.WaitForExitAsync(cancellationToken).WaitAsync(RestTimeout, cancellationToken).ConfigureAwait(false);
+            await process.WaitForExitAsync(CancellationToken.None).WaitAsync(RestTimeout, CancellationToken.None).ConfigureAwait(false);
         }
         catch (TimeoutException)
         {

@@ -18,7 +18,8 @@ internal static class GateOrder
         return JobRun.KeyOf(run.WorkflowId, run.Job.Id, "concurrency", value);
 
         bool IsInSameGroup(Job gate) =>
-            gate.Config.Deserialize(ClientJson.Default.CreateApproval) is { } earlier
+            ApprovalConfig.IsValid(gate.Config)
+            && gate.Config.Deserialize(ClientJson.Default.CreateApproval) is { } earlier
             && earlier.Concurrency == value
             && earlier.Policy == request.Policy
             && (earlier.WorkflowId ?? run.WorkflowId) == request.WorkflowId;

@@ -1,12 +1,15 @@
 namespace Approvals.Client.Workflows;
 
-/// <summary>A handler whose commands run files that can change while approvers decide.</summary>
+/// <summary>A handler whose commands use files that can change while approvers decide.</summary>
 internal interface IFileJobHandler
 {
-    /// <returns>A text that changes with the files. Approvers do not see it.</returns>
-    string DigestOfFiles(Job job) => "";
+    /// <summary>Reads the files of this handler's jobs under one approval.</summary>
+    /// <returns>Null if the jobs have no commands.</returns>
+    JobPins? Pin(CoveredJobs jobs, CancellationToken cancellationToken);
 
-    /// <summary>Reads the files that all jobs of an approval share, such as their checkout.</summary>
-    /// <returns>Null if the handler pins no such files.</returns>
-    JobPins? Pin(IEnumerable<Job> jobs, CancellationToken cancellationToken) => null;
+    /// <summary>Names the files that differ from an earlier <see cref="Pin"/>, except the data that only finished jobs use.</summary>
+    IEnumerable<string> FindChanges(CoveredJobs jobs, IReadOnlyDictionary<string, string> pinned, CancellationToken cancellationToken);
+
+    /// <summary>The paths of the pinned scripts that a job would run now.</summary>
+    IEnumerable<string> ScriptsOf(Job job);
 }

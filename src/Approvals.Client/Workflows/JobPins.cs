@@ -1,6 +1,6 @@
 namespace Approvals.Client.Workflows;
 
 /// <summary>The state of the files that the jobs of an approval use.</summary>
-/// <param name="Coverage">Tells approvers what is pinned, in one line of plain text.</param>
-/// <param name="Digest">A text that changes with the files. Approvers do not see it.</param>
-internal sealed record JobPins(string Coverage, string Digest);
+/// <param name="Coverage">Tells approvers what is pinned, in one line of plain text; null if there is nothing to say.</param>
+/// <param name="Digests">The digests by path. Approvers do not see them.</param>
+internal sealed record JobPins(string? Coverage, Dictionary<string, string> Digests);

@@ -1,3 +1,4 @@
+using System.Net;
 using Approvals.Client.Ci;
 using Approvals.Client.Contracts;
 using Approvals.Client.Transport;
@@ -10,9 +11,12 @@ internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateAppr
 {
     private static readonly TimeSpan WithdrawalTimeout = TimeSpan.FromSeconds(10);
 
-    private readonly string? descriptionWithCommands = run.Scope?.Commands.AddTo(request.Description, key);
-
     private bool mayHaveEarlierRequest = run.Scope?.MayHaveEarlierRequest == true;
+
+    private Guid? lastRequest = run.Scope?.LastRequest;
+
+    /// <summary>Only the first request that is found can have been decided before this attempt.</summary>
+    private bool mayDiscard = run.Scope?.MayBeResumed == true;
 
     /// <summary>Creates or finds the request. It continues while the server does not respond, as the wait for the decision does.</summary>
     public async Task<Approval> CreateAsync(CancellationToken cancellationToken)
@@ -23,17 +27,28 @@ internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateAppr
             run.Unneeded.ThrowIfCancellationRequested();
             try
             {
+                if (await FindRefusalAsync(cancellationToken).ConfigureAwait(false) is { } refused)
+                    return refused;
                 var approval = await starters
                     .CreateAsync(request, next, (body, name) => SendAsync(body, name, cancellationToken), run.Report)
                     .ConfigureAwait(false);
-                if (!WasCancelledByRun(approval))
+                // An earlier attempt of this run cancelled the request. That was not a decision, so this attempt asks again.
+                if (WasCancelledByRun(approval))
                 {
-                    mayHaveEarlierRequest = false;
-                    return approval;
+                    next += "+";
+                    continue;
                 }
 
-                // An earlier attempt of this run cancelled the request. That was not a decision, so this attempt asks again.
-                next += "+";
+                mayHaveEarlierRequest = false;
+                if (await TryDiscardAsync(approval, cancellationToken).ConfigureAwait(false))
+                    continue;
+                run.Scope?.OnRequest?.Invoke(approval.Id);
+                return approval;
+            }
+            catch (ApprovalsException revoked) when (revoked.Code == ErrorCodes.Revoked && mayDiscard && run.Scope!.AskAgain)
+            {
+                // The refusal has released the key.
+                mayDiscard = false;
             }
             catch (ApprovalsException unanswered) when (Exchange.CanRetry(unanswered))
             {
@@ -61,28 +76,87 @@ internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateAppr
         }
     }
 
+    /// <summary>Reads the request of an earlier process. Its key may be free, or the job's timeout may have been edited.</summary>
+    /// <returns>The request if its refusal still applies; otherwise null.</returns>
+    private async Task<Approval?> FindRefusalAsync(CancellationToken cancellationToken)
+    {
+        if (lastRequest is not { } id)
+            return null;
+        try
+        {
+            var last = await client.GetAsync(id, cancellationToken).ConfigureAwait(false);
+            lastRequest = null;
+            var isRefused = IsDeclined(last) || last.EffectiveStatus == EffectiveStatus.Revoked;
+            return isRefused && !WasCancelledByRun(last) && !MayAskAgainAfter(last) ? last : null;
+        }
+        catch (ApprovalsException lost) when (lost.Status == HttpStatusCode.NotFound)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Collects an earlier refusal, so that its key creates a new request.</summary>
+    private async Task<bool> TryDiscardAsync(Approval found, CancellationToken cancellationToken)
+    {
+        var discards = mayDiscard && IsDeclined(found) && MayAskAgainAfter(found);
+        if (discards)
+        {
+            await client.CollectAsync(found.Id, run.IdempotencyKey, cancellationToken).ConfigureAwait(false);
+            var outcome = found.Decision?.Cause == DecisionCauses.Timeout ? "timed out" : "was not approved";
+            run.Report($"approval {found.Id} {outcome}; requesting it again");
+        }
+
+        mayDiscard = false;
+        return discards;
+    }
+
+    /// <summary>A timeout is nobody's answer. A superseded run never asks again, because it would undo the newer run.</summary>
+    private bool MayAskAgainAfter(Approval refused)
+    {
+        if (refused.SupersededBy is not null || refused.Decision?.SupersededBy is not null)
+            return false;
+        return run.Scope!.AskAgain || refused is { Status: ApprovalStatus.Rejected, Decision.Cause: DecisionCauses.Timeout };
+    }
+
+    private static bool IsDeclined(Approval approval) => approval.Status is ApprovalStatus.Rejected or ApprovalStatus.Cancelled;
+
     private async Task<Approval> SendAsync(CreateApproval body, string next, CancellationToken cancellationToken)
     {
         // A program that calls the handler itself has named the run, so its key replays the approval.
         if (run.Scope is not { } scope)
             return await client.CreateAsync(body, next, cancellationToken).ConfigureAwait(false);
-        var withCommands = body with { Description = descriptionWithCommands };
-        if (mayHaveEarlierRequest
-            && await FindEarlierAsync([withCommands, body], next, cancellationToken).ConfigureAwait(false) is { } earlier)
-        {
+        var asText = body with { Description = scope.Commands.AddWithWarningsTo(request.Description, key) };
+        if (mayHaveEarlierRequest && await FindEarlierAsync([asText, body], next, cancellationToken).ConfigureAwait(false) is { } earlier)
             return earlier;
-        }
 
+        var structured = body with { Description = scope.Commands.AddTo(request.Description, key), Execution = scope.Commands.Execution };
+        for (; ; next += "+")
+        {
+            try
+            {
+                return await CreateEitherAsync(structured, asText, next, cancellationToken).ConfigureAwait(false);
+            }
+            catch (ApprovalsException reused) when (reused.Code == ErrorCodes.IdempotencyKeyReused)
+            {
+                if (reused.Problem?.Approval is not { Status: ApprovalStatus.Pending } outdated)
+                    continue;
+                run.Report("the run has an unused request for other commands or settings; requesting a new approval");
+                await WithdrawAsync(outdated.Id).ConfigureAwait(false);
+            }
+        }
+    }
+
+    /// <summary>A server before 0.6.0 refuses <c>execution</c>, and a request that it has stored is found only without the field.</summary>
+    private async Task<Approval> CreateEitherAsync(
+        CreateApproval structured, CreateApproval asText, string next, CancellationToken cancellationToken)
+    {
         try
         {
-            return await CreateUntilCollectedAsync(withCommands, next, cancellationToken).ConfigureAwait(false);
+            return await CreateUntilCollectedAsync(structured, next, cancellationToken).ConfigureAwait(false);
         }
-        catch (ApprovalsException reused) when (reused.Code == ErrorCodes.IdempotencyKeyReused)
+        catch (ApprovalsException refusal) when (structured.Execution is not null && OlderServers.LacksExecution(refusal))
         {
-            run.Report("the run has an unused request for other commands or settings; requesting a new approval");
-            if (reused.Problem?.Approval is { Status: ApprovalStatus.Pending } outdated)
-                await WithdrawAsync(outdated.Id).ConfigureAwait(false);
-            return await CreateUntilCollectedAsync(withCommands, $"{next}-{scope.Commands.Hash}", cancellationToken).ConfigureAwait(false);
+            return await CreateUntilCollectedAsync(asText, next, cancellationToken).ConfigureAwait(false);
         }
     }
 

@@ -23,6 +23,9 @@ public sealed partial record JobResult(JobStatus Status, string? Reason = null, 
     /// <summary>The newer request that has started, if that is why an approval did not pass its check.</summary>
     internal Guid? SupersededBy { get; init; }
 
+    /// <summary>The output of the <see cref="ApprovalJobHandler"/> that the job's handler has called; null if it called none.</summary>
+    internal JsonElement? WrappedOutput { get; init; }
+
     /// <summary>The result of a job that succeeded.</summary>
     /// <param name="output">As <see cref="Output"/>.</param>
     public static JobResult Success(JsonElement? output = null) => new(JobStatus.Succeeded, null, output);

@@ -26,6 +26,15 @@ public sealed partial record JobRun(string WorkflowId, string RunId, Job Job, IR
     /// <summary>Null if the program calls a handler itself.</summary>
     internal ApprovalScope? Scope { get; init; }
 
+    /// <summary>Tells the orchestrator that this job is an approval, and returns the run with its <see cref="Scope"/>.</summary>
+    internal Func<ApprovalJobHandler, JobRun, JobRun>? AsApproval { get; init; }
+
+    /// <summary>Receives the output of the approval, which a handler that wraps the approval's handler may not pass on.</summary>
+    internal Action<JsonElement>? OnApproved { get; init; }
+
+    /// <summary>Null if the program calls a handler itself.</summary>
+    internal CommandAttempt? Attempt { get; init; }
+
     /// <summary>Tells people what the job does or waits for. The text appears with the other progress of the workflow.</summary>
     /// <param name="message">One line.</param>
     public void Report(string message) => Reporter?.Invoke(message);

@@ -44,7 +44,7 @@ internal static partial class ProcessTree
     }
 
     /// <summary>The parent of each process that has not exited.</summary>
-    private static Dictionary<int, int> ReadParents()
+    public static Dictionary<int, int> ReadParents()
     {
         var parents = new Dictionary<int, int>();
         foreach (var line in OperatingSystem.IsLinux() ? ReadProcFileSystem() : RunPs())

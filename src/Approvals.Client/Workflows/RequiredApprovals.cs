@@ -7,6 +7,7 @@ namespace Approvals.Client.Workflows;
 /// <param name="end">Reports that an approval job has failed after its success.</param>
 internal sealed class RequiredApprovals(
     IReadOnlyDictionary<string, Job> jobs,
+    ApprovalJobs gates,
     ApprovalDemand demand,
     JobRuns runs,
     ApprovalSubjects subjects,
@@ -28,61 +29,84 @@ internal sealed class RequiredApprovals(
     public async Task<string?> FindInvalidAsync(
         Job job, JobUses? uses, Dictionary<string, JobResult> dependencies, Dictionary<string, Guid> requests)
     {
-        var usesApprovals = uses is not null;
         var renewals = 0;
         var waits = new Dictionary<Guid, StartWait>();
         while (true)
         {
             var approvals = new List<GrantedApproval>();
-            foreach (var id in demand.RequiredBy(job.Id))
-            {
-                var run = runs.Of(id);
-                var result = await run.ConfigureAwait(false);
-                if (result.Status != JobStatus.Succeeded)
-                    return id;
-                var sources = await runs.ResultsOfAsync(ContextReferences.SourcesOf(jobs[id])).ConfigureAwait(false);
-                if (JobRuns.FirstUnsuccessful(sources) is { } failed)
-                    return failed;
-                approvals.Add(new GrantedApproval(jobs[id], run, result, subjects.ChangeSince(jobs[id], result, sources, usesApprovals)));
-                requests[id] = ApprovalOutput.Of(result).ApprovalId;
-                if (dependencies.ContainsKey(id))
-                    dependencies[id] = result;
-                // A job that reads an approved value from its source must get the output that was compared.
-                foreach (var source in sources.Where(source => dependencies.ContainsKey(source.Key)))
-                    dependencies[source.Key] = source.Value;
-            }
+            if (await FindFailedAsync(job, uses is null ? null : job, approvals, dependencies).ConfigureAwait(false) is { } failed)
+                return failed;
+            foreach (var approval in approvals)
+                requests[approval.Job.Id] = ApprovalOutput.Of(approval.Result).ApprovalId;
 
             var invalid = await (uses is null ? checks.CheckAsync(approvals) : checks.StartAsync(approvals, uses)).ConfigureAwait(false);
             // Asking for the next approval starts nothing.
-            invalid.RemoveAll(lapse => lapse.IsFrozen && !usesApprovals);
+            invalid.RemoveAll(lapse => lapse.IsFrozen && uses is null);
             if (invalid.Count == 0)
                 return null;
+
+            // A change during one approval's wait also concerns the other approvals that cover the job.
+            var hasChanged = approvals.Exists(approval => approval.Change is not null);
+            foreach (var approval in approvals.Where(one => checks.IsUnused(one) || (hasChanged && subjects.Covers(one.Job, job))))
+                subjects.Forget(approval.Result);
             if (invalid.Find(lapse => !lapse.IsRenewable) is { } final)
                 return await FailAsync(final.Approval, final.Failure).ConfigureAwait(false);
 
             var lapsed = invalid.FindAll(lapse => !lapse.IsTemporary);
-            if (lapsed.Count == 0 && await WaitAsync(invalid[0], approvals, waits).ConfigureAwait(false) is { } failure)
+            if (lapsed.Count == 0 && await WatchAsync(job, () => checks.WaitAsync(invalid[0], waits)).ConfigureAwait(false) is { } failure)
                 return await FailAsync(invalid[0].Approval, failure).ConfigureAwait(false);
             if (lapsed.Count > 0 && renewals++ == MaxRenewals)
                 return await FailAsync(lapsed[0].Approval, TooManyRenewals(job, lapsed[0])).ConfigureAwait(false);
-
-            // The files can change during a freeze or an outage, and while approvers decide again.
-            foreach (var approval in lapsed.Select(lapse => lapse.Approval).Union(approvals.Where(checks.IsUnused)))
-                subjects.Forget(approval.Job);
             runs.Renew(lapsed, askAgain);
         }
     }
 
-    /// <summary>Earlier jobs may have changed the files of a used approval, so only a change during the wait counts.</summary>
-    /// <returns>Null unless the wait failed.</returns>
-    private async Task<JobResult?> WaitAsync(ApprovalLapse lapse, List<GrantedApproval> approvals, Dictionary<Guid, StartWait> waits)
+    /// <summary>Waits for the newest result of each approval, and only then compares the files.</summary>
+    /// <param name="next">The job, unless it is an approval job.</param>
+    /// <param name="approvals">Receives the approvals.</param>
+    /// <returns>The ID of a job that did not succeed; null if all did.</returns>
+    private async Task<string?> FindFailedAsync(
+        Job job, Job? next, List<GrantedApproval> approvals, Dictionary<string, JobResult> dependencies)
     {
-        var before = approvals.ConvertAll(approval => (approval.Job, subjects.CommandsOf(approval.Job).Hash));
-        if (await checks.WaitAsync(lapse, waits).ConfigureAwait(false) is { } failure)
-            return failure;
-        foreach (var (job, _) in before.Where(earlier => subjects.CommandsOf(earlier.Job).Hash != earlier.Hash))
-            subjects.Forget(job);
+        var comparisons = new List<Func<GrantedApproval>>();
+        foreach (var gate in demand.RequiredBy(job.Id).Select(id => jobs[id]))
+        {
+            var run = runs.Of(gate.Id);
+            var result = await (run.IsCompleted ? run : WatchAsync(job, () => run)).ConfigureAwait(false);
+            if (result.Status != JobStatus.Succeeded)
+                return gate.Id;
+            if (!gates.IsApproved(gate, result))
+                continue;
+            var sources = await runs.ResultsOfAsync(ContextReferences.SourcesOf(gate)).ConfigureAwait(false);
+            if (JobRuns.FirstUnsuccessful(sources) is { } failed)
+                return failed;
+            comparisons.Add(() => new GrantedApproval(gate, run, result, subjects.ChangeSince(gate, result, sources, next)));
+            if (dependencies.ContainsKey(gate.Id))
+                dependencies[gate.Id] = result;
+            // A job that reads an approved value from its source must get the output that was compared.
+            foreach (var source in sources.Where(source => dependencies.ContainsKey(source.Key)))
+                dependencies[source.Key] = source.Value;
+        }
+
+        approvals.AddRange(comparisons.Select(compare => compare()));
         return null;
+    }
+
+    /// <summary>Notices if the files of the job's granted approvals change during a wait of any kind.</summary>
+    private async Task<T> WatchAsync<T>(Job job, Func<Task<T>> wait)
+    {
+        Action? endWait = null;
+        foreach (var gate in demand.RequiredBy(job.Id).Select(id => jobs[id]))
+        {
+            var run = runs.Of(gate.Id);
+            var result = run.IsCompletedSuccessfully ? await run.ConfigureAwait(false) : null;
+            if (result?.Status == JobStatus.Succeeded && gates.IsApproved(gate, result))
+                endWait += subjects.BeginWait(gate, result);
+        }
+
+        var outcome = await wait().ConfigureAwait(false);
+        endWait?.Invoke();
+        return outcome;
     }
 
     private static JobResult TooManyRenewals(Job job, ApprovalLapse lapse)

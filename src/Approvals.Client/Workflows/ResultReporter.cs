@@ -8,8 +8,7 @@ namespace Approvals.Client.Workflows;
 /// <summary>Reports to the server how the jobs that an approval covers have ended.</summary>
 /// <param name="warn">Receives a message if a result could not be reported.</param>
 /// <param name="stop">Cancelled when the run is interrupted.</param>
-internal sealed class ResultReporter(
-    ApprovalResults results, IReadOnlyDictionary<string, IJobHandler> handlers, Action<Job, string> warn, CancellationToken stop)
+internal sealed class ResultReporter(ApprovalResults results, ApprovalJobs gates, Action<Job, string> warn, CancellationToken stop)
 {
     /// <summary>Unless other runs wait for it, a result is not worth holding up a finished run for longer.</summary>
     private static readonly TimeSpan LongestReport = TimeSpan.FromSeconds(30);
@@ -25,8 +24,11 @@ internal sealed class ResultReporter(
 
     /// <summary>Waits for the jobs. An interrupted run reports only if a job failed or was stopped, because it can be resumed.</summary>
     /// <param name="runOf">Returns the newest run of a job.</param>
-    public async Task ReportAsync(Job approvalJob, Func<string, Task<JobResult>> runOf)
+    /// <param name="interrupted">The jobs that an earlier process left unfinished, by their request. No other job can use it.</param>
+    public async Task ReportAsync(Job approvalJob, Func<string, Task<JobResult>> runOf, ILookup<Guid, string> interrupted)
     {
+        foreach (var jobs in interrupted)
+            RequestOf(approvalJob, jobs.Key).Report(ApprovalResults.ReportOfInterrupted(jobs));
         var statuses = new Dictionary<string, JobStatus>(StringComparer.Ordinal);
         var isInterrupted = false;
         foreach (var id in results.CoveredBy(approvalJob.Id))
@@ -44,7 +46,7 @@ internal sealed class ResultReporter(
 
         if (isInterrupted && !statuses.ContainsValue(JobStatus.Failed))
             return;
-        foreach (var (id, report) in results.ReportsOf(approvalJob.Id, statuses))
+        foreach (var (id, report) in results.ReportsOf(approvalJob.Id, statuses).Where(one => !interrupted.Contains(one.Request)))
             RequestOf(approvalJob, id).Report(report);
     }
 
@@ -53,7 +55,9 @@ internal sealed class ResultReporter(
 
     private StartedRequest Track(Job approvalJob, Guid id)
     {
-        var holdsGroup = approvalJob.Config.Deserialize(ClientJson.Default.CreateApproval)?.Concurrency is not null;
+        var holdsGroup = approvalJob.Config.ValueKind == JsonValueKind.Object
+            && approvalJob.Config.TryGetProperty("concurrency", out var group)
+            && group.ValueKind != JsonValueKind.Null;
         return new StartedRequest(holdsGroup, report => SendAsync(approvalJob, id, report, holdsGroup));
     }
 
@@ -63,7 +67,7 @@ internal sealed class ResultReporter(
         using var hurry = stop.Register(() => timeout.CancelAfter(LongestReportAfterStop));
         try
         {
-            var handler = (ApprovalJobHandler)handlers[approvalJob.Type];
+            var handler = gates.HandlerOf(approvalJob);
             Action<string>? onRetry = holdsGroup ? line => warn(approvalJob, line) : null;
             await handler.ReportAsync(id, report, onRetry, timeout.Token).ConfigureAwait(false);
         }

@@ -5,28 +5,40 @@ using System.Text.Json.Serialization.Metadata;
 namespace Approvals.Client.Workflows;
 
 /// <summary>
-/// The results of one run, as a file of JSON lines: first the run, then each job that succeeded. A line counts when it is complete, so that a process can be
-/// killed at any moment.
+/// The history of one run, as a file of JSON lines: a <see cref="RunRecord"/>, and then a <see cref="JobRecord"/> for each event. Only
+/// complete lines are read, so a process can be killed at any time.
 /// </summary>
 internal sealed class RunJournal : IDisposable
 {
     private readonly Lock gate = new();
     private readonly FileStream? file;
-    private readonly Dictionary<string, JobResult> succeeded = new(StringComparer.Ordinal);
-    private readonly List<JobRecord> restored = [];
+    private volatile RunState current = new();
 
-    private RunJournal(FileStream? file, string runId) => (this.file, RunId) = (file, runId);
+    private RunJournal(FileStream? file, string? runId)
+    {
+        this.file = file;
+        RunId = runId ?? Guid.CreateVersion7().ToString();
+        MayBeResumed = runId is not null;
+    }
 
     public string RunId { get; }
 
     /// <summary>The key with which the run collects its approvals. Only a process that has the same journal can use them again.</summary>
     public string Collector { get; private init; } = Guid.NewGuid().ToString("N");
 
+    /// <summary>False if this process has generated the run's ID, so that no earlier process can have used it.</summary>
+    public bool MayBeResumed { get; }
+
     /// <summary>True if a version before 0.4.0 began the journal.</summary>
     public bool IsOfEarlierVersion { get; private init; }
 
-    /// <summary>The records that earlier processes wrote, oldest first.</summary>
-    public IReadOnlyList<JobRecord> Restored => restored;
+    /// <summary>What earlier processes recorded. Its open attempts were interrupted.</summary>
+    public RunState Restored { get; private set; } = new();
+
+    public RunState Current => current;
+
+    /// <summary>Called if a record cannot be written.</summary>
+    public Action? OnWriteFailure { get; set; }
 
     /// <param name="path">Null for a run that is not kept.</param>
     /// <param name="runId">Null for the run of the file, or a random one.</param>
@@ -34,7 +46,7 @@ internal sealed class RunJournal : IDisposable
     public static RunJournal Open(string? path, Workflow workflow, string? runId)
     {
         if (path is null)
-            return new RunJournal(null, runId ?? NewRunId());
+            return new RunJournal(null, runId);
         var opened = OpenExclusively(path);
         try
         {
@@ -48,19 +60,23 @@ internal sealed class RunJournal : IDisposable
     }
 
     /// <summary>The result of a job that has succeeded in this run; null for the others.</summary>
-    public JobResult? Find(string jobId)
-    {
-        lock (gate)
-            return succeeded.GetValueOrDefault(jobId);
-    }
+    public JobResult? Find(string jobId) => current.Succeeded.GetValueOrDefault(jobId)?.ToResult();
 
-    /// <summary>Returns when the result is on the disk.</summary>
-    public void Append(string jobId, JobResult result, IReadOnlyDictionary<string, Guid> approvals)
+    /// <summary>Returns when the record is on the disk.</summary>
+    public void Append(JobRecord record)
     {
-        lock (gate)
+        try
         {
-            Write(new JobRecord(jobId, result.Output, approvals.Count == 0 ? null : approvals), WorkflowJson.Default.JobRecord);
-            succeeded[jobId] = result;
+            lock (gate)
+            {
+                Write(record, WorkflowJson.Default.JobRecord);
+                current = current.With(record);
+            }
+        }
+        catch (IOException)
+        {
+            OnWriteFailure?.Invoke();
+            throw;
         }
     }
 
@@ -90,9 +106,10 @@ internal sealed class RunJournal : IDisposable
                 throw new JsonException("The file has no complete line.");
             CutAfter(opened, 0);
             // The run id is on the disk before the first job starts, because the approvals are asked for under it.
-            var started = new RunJournal(opened, runId ?? NewRunId());
+            var started = new RunJournal(opened, runId);
             var header = new RunRecord(workflow.Id, started.RunId, WorkflowHash.OfText(workflow), WorkflowHash.OfDefinition(workflow));
-            started.Write(header with { Collector = started.Collector }, WorkflowJson.Default.RunRecord);
+            header = header with { Collector = started.Collector, Untimed = WorkflowHash.WithoutTimes(workflow) };
+            started.Write(header, WorkflowJson.Default.RunRecord);
             return started;
         }
 
@@ -100,16 +117,17 @@ internal sealed class RunJournal : IDisposable
         if (run.Workflow != workflow.Id || (runId is not null && run.Run != runId))
             throw new IOException($"{opened.Name} is the journal for run '{run.Run}' of workflow '{run.Workflow}'. Use a different file for each run.");
         // Because people approved the jobs as they were, changed jobs need another approval.
-        if (run.Jobs != WorkflowHash.OfText(workflow) && run.Definition != WorkflowHash.OfDefinition(workflow))
+        var isSame = run.Jobs == WorkflowHash.OfText(workflow) || run.Definition == WorkflowHash.OfDefinition(workflow);
+        if (!isSame && run.Untimed != WorkflowHash.WithoutTimes(workflow))
             throw new IOException($"The jobs in workflow '{run.Workflow}' have changed since {opened.Name} was created. Use a new file to request the approvals again.");
         var journal = new RunJournal(opened, run.Run)
         {
             Collector = run.Collector ?? $"journal-{run.Jobs}",
             IsOfEarlierVersion = run.Collector is null,
         };
-        journal.restored.AddRange(lines.Skip(1).Select(line => JsonSerializer.Deserialize(line, WorkflowJson.Default.JobRecord)!));
-        foreach (var job in journal.restored)
-            journal.succeeded[job.Job] = JobResult.Success(job.Output);
+        foreach (var line in lines.Skip(1))
+            journal.current = journal.current.With(JsonSerializer.Deserialize(line, WorkflowJson.Default.JobRecord)!);
+        journal.Restored = journal.current;
         CutAfter(opened, length);
         return journal;
     }
@@ -127,8 +145,6 @@ internal sealed class RunJournal : IDisposable
         var start = """{"workflow":"""u8;
         return bytes.StartsWith(start) || start.StartsWith(bytes);
     }
-
-    private static string NewRunId() => Guid.CreateVersion7().ToString();
 
     private void Write<T>(T record, JsonTypeInfo<T> json)
     {

@@ -125,8 +125,14 @@ internal sealed class WorkflowReader
     private Job ReadJob(JsonElement json, int index)
     {
         var name = Member(json, "id") is { ValueKind: JsonValueKind.String } id ? $"Job '{id.GetString()}'" : $"Job {index + 1}";
-        CheckFields(json, name, ["id", "type", "dependencies", "config"]);
-        return new Job(Text(json, "id", name), Text(json, "type", name), Dependencies(json, name), Member(json, "config") ?? default);
+        CheckFields(json, name, ["id", "type", "dependencies", "config", "safeToRepeat"]);
+        var repeats = Member(json, "safeToRepeat")?.ValueKind;
+        if (repeats is not (null or JsonValueKind.Null or JsonValueKind.True or JsonValueKind.False))
+            errors.Add($"{name}: 'safeToRepeat' must be true or false, without quotes.");
+        return new Job(Text(json, "id", name), Text(json, "type", name), Dependencies(json, name), Member(json, "config") ?? default)
+        {
+            SafeToRepeat = repeats == JsonValueKind.True,
+        };
     }
 
     private string[] Dependencies(JsonElement json, string name)

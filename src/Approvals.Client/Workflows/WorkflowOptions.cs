@@ -10,6 +10,15 @@ public sealed class WorkflowOptions
     /// </summary>
     public string? JournalFile { get; set; }
 
+    /// <summary>True to request an approval again if it was rejected, cancelled or revoked before the run resumed.</summary>
+    public bool AskAgain { get; set; }
+
+    /// <summary>How messages name <see cref="AskAgain"/>.</summary>
+    internal string AskAgainName { get; init; } = $"{nameof(WorkflowOptions)}.{nameof(AskAgain)}";
+
+    /// <summary>Receives the ID of the run before its first job.</summary>
+    internal Action<string>? OnRunId { get; set; }
+
     /// <summary>Receives the progress of all jobs, from several threads; null for no reports. By default it is written to the console.</summary>
     public IProgress<JobProgress>? Progress { get; set; } = new TextProgress(Console.Out);
 }

@@ -10,7 +10,7 @@ namespace Approvals.Client.Workflows;
 /// </summary>
 /// <remarks>
 /// With <see cref="WorkflowOptions.JournalFile"/> a run survives its process: run the same program again, and it continues. A job whose success is in the
-/// journal does not run again, and no approval is asked for twice.
+/// journal does not run again. An interrupted command needs a new approval, unless its job is <see cref="Job.SafeToRepeat"/>.
 /// </remarks>
 /// <param name="options">Null: no journal, and progress on the console.</param>
 public sealed class WorkflowOrchestrator(WorkflowOptions? options = null)
@@ -46,7 +46,10 @@ public sealed class WorkflowOrchestrator(WorkflowOptions? options = null)
     /// Identifies this run, and no other run of a workflow with this id. Null: the one of the journal, or a random one. The same ID resumes
     /// pending and unused approvals. To continue under an approval that a job has used, the run needs its journal.
     /// </param>
-    /// <param name="cancellationToken">Cancels the running jobs. Their approvals stay pending, and a later run continues to wait for them.</param>
+    /// <param name="cancellationToken">
+    /// Cancels the running jobs. Pending requests stay pending, and a later run waits for them. Without a token, SIGTERM cancels a run
+    /// whose commands are running.
+    /// </param>
     /// <returns>The results of all jobs. A rejected approval is a result and throws nothing.</returns>
     /// <exception cref="InvalidWorkflowException">Something is wrong with the workflow; no job was started.</exception>
     /// <exception cref="IOException">
@@ -58,8 +61,10 @@ public sealed class WorkflowOrchestrator(WorkflowOptions? options = null)
         if (Validate(workflow) is { Count: > 0 } errors)
             throw new InvalidWorkflowException(errors);
         using var journal = RunJournal.Open(options.JournalFile, workflow, runId);
+        options.OnRunId?.Invoke(journal.RunId);
         using var activity = Telemetry.Source.StartActivity("workflow " + workflow.Id);
-        using var run = new WorkflowRun(workflow, journal, handlers, options.Progress, cancellationToken);
+        using var run = new WorkflowRun(workflow, journal, handlers, options, cancellationToken);
+        await using var termination = new TerminationHandler(cancellationToken.CanBeCanceled ? null : run).ConfigureAwait(false);
         return new WorkflowResult(journal.RunId, await run.ExecuteAsync().ConfigureAwait(false));
     }
 

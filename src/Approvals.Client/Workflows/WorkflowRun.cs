@@ -1,15 +1,21 @@
 using System.Diagnostics;
+using System.Text.Json;
+using Approvals.Client.Contracts;
 
 namespace Approvals.Client.Workflows;
 
 /// <summary>One call of <see cref="WorkflowOrchestrator.ExecuteAsync"/>. Runs each job after its dependencies.</summary>
 internal sealed class WorkflowRun : IDisposable
 {
+    private const string MissingHandler = "The approval cannot be checked, because the job's handler did not call ApprovalJobHandler.";
+
     private readonly Workflow workflow;
     private readonly RunJournal journal;
     private readonly IReadOnlyDictionary<string, IJobHandler> handlers;
-    private readonly IProgress<JobProgress>? progress;
+    private readonly WorkflowOptions options;
     private readonly Dictionary<string, Job> jobs;
+    private readonly ApprovalJobs gates;
+    private readonly ApprovalScopes scopes;
     private readonly ApprovalDemand demand;
     private readonly ApprovalResults approvalResults;
     private readonly ResultReporter reporter;
@@ -24,35 +30,46 @@ internal sealed class WorkflowRun : IDisposable
         Workflow workflow,
         RunJournal journal,
         IReadOnlyDictionary<string, IJobHandler> handlers,
-        IProgress<JobProgress>? progress,
+        WorkflowOptions options,
         CancellationToken cancellationToken)
     {
         this.workflow = workflow;
         this.journal = journal;
         this.handlers = handlers;
-        this.progress = progress;
+        this.options = options;
         jobs = workflow.Jobs.ToDictionary(job => job.Id, StringComparer.Ordinal);
-        demand = new ApprovalDemand(workflow, job => handlers[job.Type] is IExpiringJobHandler);
-        approvalResults = new ApprovalResults(workflow, IsApproval);
+        gates = new ApprovalJobs(handlers);
+        demand = new ApprovalDemand(workflow);
+        demand.Plan(gates.Contains);
+        approvalResults = new ApprovalResults(workflow, gates.Contains);
         stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        journal.OnWriteFailure = stop.Cancel;
         runs = new JobRuns(stop.Token);
         subjects = new ApprovalSubjects(jobs, handlers, approvalResults, journal, stop.Token);
-        reporter = new ResultReporter(approvalResults, handlers, ReportRunning, stop.Token);
-        var checks = new ApprovalChecks(handlers, journal, reporter, ReportRunning, stop.Token);
-        approvals = new RequiredApprovals(jobs, demand, runs, subjects, checks, AskAgainAsync, EndAsync);
+        reporter = new ResultReporter(approvalResults, gates, ReportRunning, stop.Token);
+        var checks = new ApprovalChecks(gates, journal, reporter, ReportRunning, options.AskAgain, stop.Token);
+        approvals = new RequiredApprovals(jobs, gates, demand, runs, subjects, checks, AskAgainAsync, EndAsync);
+        scopes = new ApprovalScopes(workflow, journal, gates, demand, approvalResults, subjects)
+        {
+            AskAgain = options.AskAgain,
+            IsOwn = reporter.IsOwn,
+        };
     }
 
     public async Task<IReadOnlyDictionary<string, JobResult>> ExecuteAsync()
     {
+        // Nobody is asked, and no concurrency group is freed, while an earlier command is still running.
+        if (journal.MayBeResumed)
+            await new EarlierAttempts(workflow, journal).WaitAsync(ReportRunning, stop.Token).ConfigureAwait(false);
         foreach (var job in workflow.Jobs.Where(job => journal.Find(job.Id) is not null))
             demand.Start(job.Id);
-        foreach (var record in journal.Restored)
+        foreach (var record in journal.Restored.Succeeded.Values)
             approvalResults.Use(record.Job, record.Approvals ?? new Dictionary<string, Guid>(StringComparer.Ordinal));
-        foreach (var id in approvalResults.ApprovalJobs.Where(id => !GatesJobs(id)))
-            Report(jobs[id], JobStage.Running, "warning: this approval gates no job. Add it to the 'dependencies' of the jobs it is for.");
+        foreach (var job in workflow.Jobs.Where(job => gates.Contains(job) && !scopes.GatesJobs(job)))
+            ReportRunning(job, "warning: this approval gates no job. Add it to the 'dependencies' of the jobs it is for.");
         var first = workflow.InOrder().Select(job => runs.Start(job.Id, () => RunAsync(job))).ToList();
 
-        var reports = approvalResults.ApprovalJobs.Select(id => reporter.ReportAsync(jobs[id], runs.Of));
+        var reports = workflow.InOrder().Zip(first, ReportResultAsync);
         try
         {
             // A job that runs again does so for one of these, which waits for it.
@@ -66,10 +83,28 @@ internal sealed class WorkflowRun : IDisposable
         return await runs.ResultsOfAsync(workflow.Jobs.Select(job => job.Id)).ConfigureAwait(false);
     }
 
+    /// <summary>Cancels the run if this process has started a command that has not ended.</summary>
+    public bool TryStopCommands()
+    {
+        if (!journal.Current.Open.Values.Except(journal.Restored.Open.Values).Any())
+            return false;
+        _ = stop.CancelAsync();
+        return true;
+    }
+
     public void Dispose()
     {
         stop.Dispose();
         demand.Dispose();
+    }
+
+    private async Task ReportResultAsync(Job job, Task firstRun)
+    {
+        // Only its run shows whether another handler wraps an approval.
+        if (!gates.IsDirect(job))
+            await firstRun.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (gates.HasHandler(job))
+            await reporter.ReportAsync(job, runs.Of, subjects.InterruptedUnder(job)).ConfigureAwait(false);
     }
 
     private async Task<JobResult> RunAsync(Job job)
@@ -80,13 +115,23 @@ internal sealed class WorkflowRun : IDisposable
         await Task.Yield();
         if (journal.Find(job.Id) is not { } recorded)
             return await StartAsync(job).ConfigureAwait(false);
+        if (gates.IsApproved(job, recorded) && !await CanCheckAsync(job).ConfigureAwait(false))
+            return await EndAsync(job, JobResult.Failure(MissingHandler)).ConfigureAwait(false);
         Report(job, JobStage.Restored, null);
         return recorded;
     }
 
+    private async Task<bool> CanCheckAsync(Job gate)
+    {
+        if (gates.HasHandler(gate) || jobs.Keys.All(journal.Restored.Succeeded.ContainsKey))
+            return true;
+        var run = new JobRun(workflow.Id, journal.RunId, gate, await runs.ResultsOfAsync(gate.Dependencies).ConfigureAwait(false));
+        return await scopes.TryFindHandlerAsync(handlers[gate.Type], run, stop.Token).ConfigureAwait(false);
+    }
+
     private async Task<JobResult> StartAsync(Job job)
     {
-        var uses = IsApproval(job) ? null : new JobUses(job.Id, reporter);
+        var uses = gates.Contains(job) ? null : new JobUses(job.Id, reporter);
         var requests = new Dictionary<string, Guid>(StringComparer.Ordinal);
         JobStatus? status = null;
         try
@@ -121,34 +166,30 @@ internal sealed class WorkflowRun : IDisposable
         demand.Start(job.Id);
         approvalResults.Use(job.Id, requests);
         Report(job, JobStage.Started, null);
-        var run = new JobRun(workflow.Id, journal.RunId, job, results)
-        {
-            Reporter = message => Report(job, JobStage.Running, message),
-            Unneeded = demand.Unneeded(job.Id),
-            Scope = ScopeOf(job),
-        };
-        if (run.Scope.Commands.Coverage is { } coverage)
-            run.Report(coverage);
-        var result = await HandleAsync(run).ConfigureAwait(false);
-        if (result.Status == JobStatus.Succeeded)
-            Record(job, result, requests);
+        var result = await RunAndRecordAsync(job, results, requests).ConfigureAwait(false);
         return await EndAsync(job, result).ConfigureAwait(false);
     }
 
-    /// <summary>Any handler gets a scope, because it may wrap an <see cref="ApprovalJobHandler"/>.</summary>
-    private ApprovalScope ScopeOf(Job job) => new(journal.Collector, subjects.CommandsOf(job))
+    private async Task<JobResult> RunAndRecordAsync(Job job, Dictionary<string, JobResult> dependencies, Dictionary<string, Guid> requests)
     {
-        IsCollectedLater = IsApproval(job) && GatesJobs(job.Id),
-        EarlierGates = workflow.Jobs.IntersectBy(demand.RequiredBy(job.Id), gate => gate.Id, StringComparer.Ordinal),
-        IsOwn = reporter.IsOwn,
-        MayHaveEarlierRequest = journal.IsOfEarlierVersion && journal.Find(job.Id) is null,
-    };
+        JsonElement? wrapped = null;
+        var run = new JobRun(workflow.Id, journal.RunId, job, dependencies)
+        {
+            Reporter = message => ReportRunning(job, message),
+            Attempt = new CommandAttempt(journal, job, requests),
+            AsApproval = (handler, inner) => scopes.Open(job, handler, inner),
+            OnApproved = gates.IsDirect(job) ? null : output => wrapped = output,
+        };
+        var result = await HandleAsync(run).ConfigureAwait(false);
+        if (result.Status != JobStatus.Succeeded)
+        {
+            await run.Attempt.FailAsync(stop.Token).ConfigureAwait(false);
+            return result;
+        }
 
-    private bool IsApproval(Job job) => handlers[job.Type] is ApprovalJobHandler;
-
-    private bool GatesJobs(string approvalJob) =>
-        approvalResults.CoveredBy(approvalJob).Count > 0
-        || workflow.Jobs.Any(job => !IsApproval(job) && demand.RequiredBy(job.Id).Contains(approvalJob, StringComparer.Ordinal));
+        journal.Append(new JobRecord(job.Id, result.Output, requests.Count == 0 ? null : requests) { WrappedOutput = wrapped });
+        return result with { WrappedOutput = wrapped };
+    }
 
     private Task<JobResult> AskAgainAsync(ApprovalLapse lapse)
     {
@@ -162,7 +203,7 @@ internal sealed class WorkflowRun : IDisposable
         var run = runs.Of(id);
         var result = await run.ConfigureAwait(false);
         var handler = handlers[jobs[id].Type];
-        if (result.Status != JobStatus.Succeeded || handler is IExpiringJobHandler || handler.StillCounts(result))
+        if (result.Status != JobStatus.Succeeded || gates.IsApproved(jobs[id], result) || handler.StillCounts(result))
             return result;
         // The new result is not tested again, because a handler whose results never last would run forever.
         return await runs.Restart(id, run, () => StartAsync(jobs[id])).ConfigureAwait(false);
@@ -185,19 +226,6 @@ internal sealed class WorkflowRun : IDisposable
         return result;
     }
 
-    private void Record(Job job, JobResult result, Dictionary<string, Guid> requests)
-    {
-        try
-        {
-            journal.Append(job.Id, result, requests);
-        }
-        catch (IOException)
-        {
-            stop.Cancel();
-            throw;
-        }
-    }
-
     private async Task<JobResult> EndAsync(Job job, JobResult result)
     {
         var stage = result.Status switch
@@ -206,14 +234,29 @@ internal sealed class WorkflowRun : IDisposable
             JobStatus.Skipped => JobStage.Skipped,
             _ => JobStage.Failed,
         };
-        Report(job, stage, result.Reason);
+        Report(job, stage, HowToAskAgain(job, result) is { } advice ? $"{result.Reason?.TrimEnd('.')}. {advice}" : result.Reason);
         if (result.Status != JobStatus.Succeeded)
             await demand.BlockAsync(job.Id).ConfigureAwait(false);
         return result;
     }
 
+    private string? HowToAskAgain(Job job, JobResult result)
+    {
+        if (options.JournalFile is null || result.Status != JobStatus.Failed || !gates.HasHandler(job))
+            return null;
+        const string Advice = "To ask again without repeating finished jobs, resume the run";
+        return ApprovalOutput.Find(result) switch
+        {
+            _ when result.ErrorCode == ErrorCodes.Revoked => $"{Advice} with {options.AskAgainName}.",
+            _ when result.ErrorCode is not null => null,
+            { Outcome: ApprovalStatus.Rejected, Cause: DecisionCauses.Timeout } => $"{Advice}.",
+            { Outcome: not ApprovalStatus.Approved, SupersededBy: null } => $"{Advice} with {options.AskAgainName}.",
+            _ => null,
+        };
+    }
+
     private void ReportRunning(Job job, string message) => Report(job, JobStage.Running, message);
 
     private void Report(Job job, JobStage stage, string? message) =>
-        progress?.Report(new JobProgress(workflow.Id, journal.RunId, job.Id, stage, message));
+        options.Progress?.Report(new JobProgress(workflow.Id, journal.RunId, job.Id, stage, message));
 }

@@ -24,7 +24,7 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
         id: release
         jobs:
           - { id: approve, type: approval, config: { title: Release, approvers: ["group:ops"] } }
-          - { id: migrate, type: deploy, dependencies: [approve], config: { run: grep -r fixed migrations } }
+          - { id: migrate, type: deploy, dependencies: [approve], config: { run: grep -r --include untracked --include 0001.py fixed } }
         """;
 
     private readonly RunScripts scripts = new(service);
@@ -44,12 +44,17 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
 
         (run.Exit, run.Output).ShouldBe((14, ""), run.Error);
         run.Error.ShouldContain($"Changed since the request was created: {file}.");
+        run.Error.Split("/approvals/")[0].ShouldMatch("will stop the command.* --no-pin . --pin DIRECTORY");
         var approval = await scripts.Ann.GetAsync(id);
         (approval["collectedAt"], approval["result"]).ShouldBe((null, null));
     }
 
     [Theory]
-    [InlineData("", $"git checkout -qb wip; {Commit}", 14)]
+    [InlineData("", $"git checkout -qb wip; echo >> app.yaml; {Commit} -a", 14)]
+    [InlineData("", $"chmod +x app.yaml; {Commit} -a", 14)]
+    [InlineData("", $"git mv app.yaml other.yaml; {Commit}", 14)]
+    [InlineData("", $"{Commit} --amend -m reworded", 0)]
+    [InlineData("--no-pin chart", $"echo >> chart/templates/app.yaml; {Commit} -a", 0)]
     [InlineData("", "touch .deploy.sh.swp", 0)]
     [InlineData("--no-pin .", $"echo >> app.yaml; {Commit}", 0)]
     [InlineData("--no-pin chart", "echo >> chart/templates/app.yaml", 0)]
@@ -64,6 +69,9 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
 
     [Theory]
     [InlineData("$0 2>&1 | tee deploy.log >&2", "deploy.log")]
+    [InlineData("$0 2>&1 | tee out.txt >&2", "out.txt")]
+    [InlineData("$0 2>&1 | cat | tee -a first.txt out.txt >&2", "out.txt")]
+    [InlineData("exec > >(tee out.txt >&2) 2>&1; $0", "out.txt")]
     [InlineData("nohup $0 > nohup.out", "nohup.out")]
     [InlineData("touch out.txt; (tail -f out.txt --pid $$ >&2 &); $0 > out.txt 2>&1", "out.txt")]
     public async Task Output_of_the_run_does_not_stop_it(string line, string file)
@@ -128,7 +136,8 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
     [Fact]
     public async Task Callers_own_checkout_value_is_kept_and_the_pin_applies()
     {
-        var (run, id) = await scripts.ApproveAfterAsync($$"""{{Shop}}{{Ask}} --context '{"checkout":"cart-7"}' -- true""", Commit);
+        const string Change = $"echo >> app.yaml; {Commit} -a";
+        var (run, id) = await scripts.ApproveAfterAsync($$"""{{Shop}}{{Ask}} --context '{"checkout":"cart-7"}' -- true""", Change);
         (run.Exit, (string?)(await scripts.Ann.GetAsync(id))["context"]!["checkout"]).ShouldBe((14, "cart-7"), run.Error);
     }
 

@@ -81,7 +81,7 @@ public sealed class RunJobTests(RealService service) : IClassFixture<RealService
     [InlineData(true)]
     public async Task Workflow_in_CI_names_its_starter_and_asks_again_only_for_a_foreign_commit(bool isChanged)
     {
-        const string Commit = "git -c user.name=a -c user.email=a@example.com commit -q --allow-empty -m next";
+        const string Commit = "echo >> version; git add version; git -c user.name=a -c user.email=a@example.com commit -q -m next";
         scripts.Folder.Write("release.yaml", $$"""
             id: release
             jobs:
@@ -223,6 +223,8 @@ public sealed class RunJobTests(RealService service) : IClassFixture<RealService
         File.Exists(scripts.Folder.PathOf("ran")).ShouldBeFalse();
         ((string?)(await scripts.Ann.GetAsync(second))["description"]).ShouldNotBeNull().ShouldContain("    echo edited");
         await scripts.Ann.ApproveAsync(second);
+        // The first job edits the script of the second.
+        await scripts.Ann.ApproveAsync(await NextRequestAsync());
         (await shell.EndAsync()).Error.ShouldEndWith("edited\nedited\n");
 
         async Task<string> NextRequestAsync()

@@ -148,6 +148,7 @@ internal sealed class CommandScan(string start, ShellPaths shellPaths, PathScrip
     private void ReadShellText(string text, int depth)
     {
         shells++;
+        text = text.Replace("$(pwd)", "${PWD}", StringComparison.Ordinal).Replace("`pwd`", "${PWD}", StringComparison.Ordinal);
         foreach (var command in ShellSplitter.Split(text))
         {
             ReadCall(command.Words, depth);
@@ -180,9 +181,7 @@ internal sealed class CommandScan(string start, ShellPaths shellPaths, PathScrip
     {
         if (!withData || word.StartsWith("PATH=", StringComparison.Ordinal))
             return;
-        var option = previous.StartsWith('-') && !previous.Contains('=', StringComparison.Ordinal) ? previous : "";
-        if (word.Split('=') is [var name, _, ..])
-            option = name;
+        var option = ArgumentPaths.OptionOf(word, previous);
         var values = ArgumentPaths.ValuesOf(word).Select(InShell).Where(value => value.Length > 0).ToList();
         var paths = values.Concat(ArgumentPaths.PartsOf(InShell(word))).SelectMany(PathsOf).SelectMany(matches => matches).ToList();
         foreach (var path in paths.Where(path => Directory.Exists(path) || RegularFile.Exists(path)))

@@ -10,6 +10,8 @@ internal static class JobFiles
 
     public static List<UsedFile> Of(string command) => CommandScan.Of(["sh", "-c", command], Environment.GetEnvironmentVariable);
 
+    public static List<UsedFile> CodeOf(string command) => CommandScan.CodeOf(["sh", "-c", command], Environment.GetEnvironmentVariable);
+
     /// <summary>The text that follows the command: each script with its content, or with the reason why it is not shown.</summary>
     public static string Describe(string command, FileChoices choices) =>
         string.Concat(Of(command).Where(file => file.Role != FileRole.Data).Select(file => Describe(file, choices)));

@@ -1,11 +1,11 @@
-namespace Approvals.Cli.Pins.Files;
+namespace Approvals.Client.Pins;
 
 /// <summary>Lists the paths that a word of a command line can mean. The caller keeps those that exist.</summary>
 internal static class ArgumentPaths
 {
     private static readonly string[] ValuePrefixes = ["@", "file://", "fileb://"];
 
-    private static readonly char[] Separators = [.. "=,;@()[]{}'\" \t\n"];
+    private static readonly char[] Separators = [.. ",;@()[]{}'\" \t\n"];
 
     /// <summary>The word itself, and the value of an option such as <c>--file=x</c> or <c>-fx</c>.</summary>
     public static IEnumerable<string> ValuesOf(string word)
@@ -16,11 +16,25 @@ internal static class ArgumentPaths
     }
 
     /// <summary>The paths inside a longer value, such as <c>a.yaml,b.yaml</c>, <c>./out:/site</c> or <c>.read fix.sql</c>.</summary>
-    public static IEnumerable<string> PartsOf(string word) => word.Split(Separators)
-        .SelectMany(WithoutPrefix)
-        .SelectMany(part => part.Split(':').Where((side, index) => index == 0 || !side.StartsWith('/')))
-        .Where(part => part.AsSpan().ContainsAny('.', '/') && part.Any(char.IsLetterOrDigit))
-        .Except(ValuesOf(word), StringComparer.Ordinal);
+    public static IEnumerable<string> PartsOf(string word)
+    {
+        // In a sentence or a statement, a plain word is not meant as a path.
+        var isText = word.Any(char.IsWhiteSpace);
+        return word.Split(Separators)
+            .Select(part => part.Split('=')[^1])
+            .SelectMany(WithoutPrefix)
+            .SelectMany(LocalSidesOf)
+            .Where(part => part.Any(char.IsLetterOrDigit) && (!isText || LooksLikePath(part)))
+            .Except(ValuesOf(word), StringComparer.Ordinal);
+    }
+
+    /// <summary>The option or variable whose value a word is or contains; empty if there is none.</summary>
+    public static string OptionOf(string word, string previous)
+    {
+        if (word.Split('=') is [var name, _, ..])
+            return name;
+        return previous.StartsWith('-') && !previous.Contains('=', StringComparison.Ordinal) ? previous : "";
+    }
 
     /// <summary>The paths that a shell would find for the wildcards <c>*</c> and <c>?</c>.</summary>
     public static IEnumerable<string> Expand(string path)
@@ -29,6 +43,18 @@ internal static class ArgumentPaths
             return [path];
         var name = Path.GetFileName(path);
         return Expand(Path.GetDirectoryName(path) ?? "").SelectMany(folder => EntriesOf(folder, name));
+    }
+
+    private static bool LooksLikePath(string text) => text.AsSpan().ContainsAny('.', '/');
+
+    /// <summary>A plain word before a colon is a host, image or scheme. An absolute path after it is not on this machine.</summary>
+    private static IEnumerable<string> LocalSidesOf(string part)
+    {
+        var sides = part.Split(':');
+        if (sides.Length == 1 || LooksLikePath(sides[0]))
+            yield return sides[0];
+        foreach (var side in sides.Skip(1).Where(side => side is not ['/', not '/', ..]))
+            yield return side.TrimStart('/');
     }
 
     private static bool HasWildcard(string path) => path.AsSpan().ContainsAny('*', '?');

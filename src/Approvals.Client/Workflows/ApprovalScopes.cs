@@ -1,0 +1,79 @@
+namespace Approvals.Client.Workflows;
+
+/// <summary>Connects each <see cref="ApprovalJobHandler"/> to the run, even if another handler wraps it.</summary>
+internal sealed class ApprovalScopes(
+    Workflow workflow, RunJournal journal, ApprovalJobs gates, ApprovalDemand demand, ApprovalResults results, ApprovalSubjects subjects)
+{
+    private readonly Lock planning = new();
+
+    public required bool AskAgain { get; init; }
+
+    /// <inheritdoc cref="ApprovalScope.IsOwn"/>
+    public required Func<Guid, bool> IsOwn { get; init; }
+
+    public bool GatesJobs(Job gate) =>
+        results.CoveredBy(gate.Id).Count > 0
+        || workflow.Jobs.Any(job => !gates.Contains(job) && demand.RequiredBy(job.Id).Contains(gate.Id, StringComparer.Ordinal));
+
+    /// <summary>Pins the covered commands, and gives the run its <see cref="JobRun.Scope"/>.</summary>
+    /// <param name="job">The job of the workflow. A wrapper may have changed the job in the run.</param>
+    public JobRun Open(Job job, ApprovalJobHandler handler, JobRun run)
+    {
+        Register(job, handler);
+        var isFirstRequest = journal.Find(job.Id) is null && subjects.InterruptedUnder(job).Count == 0;
+        var commands = subjects.Record(job, run.Dependencies);
+        if (commands.Coverage is { } coverage)
+            run.Report(coverage);
+        if (commands.ChangedFiles.Count > 0)
+            run.Report($"changed since the first request: {CoveredCommands.NamesOf(commands.ChangedFiles)}");
+        var scope = new ApprovalScope(journal.Collector, commands)
+        {
+            // A wrapper may act on the approval itself.
+            IsCollectedLater = gates.IsDirect(job) && GatesJobs(job),
+            EarlierGates = workflow.Jobs.IntersectBy(demand.RequiredBy(job.Id), gate => gate.Id, StringComparer.Ordinal),
+            IsOwn = IsOwn,
+            AskAgain = AskAgain,
+            MayBeResumed = journal.MayBeResumed,
+            LastRequest = run.Job.Id == job.Id && journal.Current.Requests.TryGetValue(job.Id, out var last) ? last : null,
+            OnRequest = id => journal.Append(new JobRecord { Requested = new RequestRecord(job.Id, id) }),
+            MayHaveEarlierRequest = journal.IsOfEarlierVersion && isFirstRequest && commands.ChangedFiles.Count == 0,
+        };
+        return run with { Scope = scope, Unneeded = demand.Unneeded(job.Id) };
+    }
+
+    /// <summary>
+    /// Finds the handler that can check a restored approval, by calling its wrapper. The call is cancelled when it reaches that handler, so
+    /// the wrapper does not repeat what it does after an approval.
+    /// </summary>
+    /// <returns>False if the wrapper did not call an <see cref="ApprovalJobHandler"/>.</returns>
+    public async Task<bool> TryFindHandlerAsync(IJobHandler wrapper, JobRun run, CancellationToken stop)
+    {
+        using var found = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        Task call = Task.Run(() => wrapper.RunAsync(run with { AsApproval = Intercept }, found.Token), stop);
+        await call.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        stop.ThrowIfCancellationRequested();
+        return gates.HasHandler(run.Job);
+
+        JobRun Intercept(ApprovalJobHandler handler, JobRun _)
+        {
+            Register(run.Job, handler);
+            found.Cancel();
+            throw new OperationCanceledException("The journal already has this approval.", found.Token);
+        }
+    }
+
+    private void Register(Job job, ApprovalJobHandler handler)
+    {
+        if (gates.IsDirect(job))
+            return;
+        lock (planning)
+        {
+            var isKnown = gates.Contains(job);
+            gates.AddWrapped(job, handler);
+            if (isKnown)
+                return;
+            results.Plan(workflow, gates.Contains);
+            demand.Plan(gates.Contains);
+        }
+    }
+}

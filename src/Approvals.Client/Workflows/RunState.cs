@@ -1,0 +1,40 @@
+using System.Collections.Immutable;
+
+namespace Approvals.Client.Workflows;
+
+/// <summary>What the records of a journal say about a run. It is immutable, so jobs can read it while others add records.</summary>
+internal sealed record RunState
+{
+    public ImmutableDictionary<string, JobRecord> Succeeded { get; private init; } = ImmutableDictionary<string, JobRecord>.Empty;
+
+    public ImmutableDictionary<string, SubjectRecord> Subjects { get; private init; } = ImmutableDictionary<string, SubjectRecord>.Empty;
+
+    public ImmutableDictionary<string, Guid> Requests { get; private init; } = ImmutableDictionary<string, Guid>.Empty;
+
+    public ImmutableDictionary<string, ProcessRecord> Processes { get; private init; } = ImmutableDictionary<string, ProcessRecord>.Empty;
+
+    /// <summary>The newest attempt of each job, if it has no recorded end.</summary>
+    public ImmutableDictionary<string, StartRecord> Open { get; private init; } = ImmutableDictionary<string, StartRecord>.Empty;
+
+    /// <summary>The attempts without a recorded end that another attempt has followed.</summary>
+    public ImmutableList<StartRecord> Repeated { get; private init; } = [];
+
+    public RunState With(JobRecord record) => record switch
+    {
+        { Asking: { } subject } => this with
+        {
+            Subjects = Subjects.SetItem(subject.Job, subject),
+            Requests = Requests.Remove(subject.Job),
+            Succeeded = Succeeded.Remove(subject.Job),
+        },
+        { Requested: { } request } => this with { Requests = Requests.SetItem(request.Job, request.Id) },
+        { Started: { } start } => this with
+        {
+            Open = Open.SetItem(start.Job, start),
+            Repeated = Open.TryGetValue(start.Job, out var earlier) ? Repeated.Add(earlier) : Repeated,
+        },
+        { Process: { } process } => this with { Processes = Processes.SetItem(process.Job, process) },
+        { Failed: { } job } => this with { Open = Open.Remove(job) },
+        _ => this with { Succeeded = Succeeded.SetItem(record.Job, record), Open = Open.Remove(record.Job) },
+    };
+}
