@@ -1,5 +1,3 @@
-using System.Diagnostics;
-using System.Text.Json;
 using Approvals.Client.Contracts;
 using Approvals.Client.Tests.Support;
 using Approvals.Testing;
@@ -27,7 +25,7 @@ public sealed class WorkerTests(ServiceProcess service, ITestOutputHelper output
 
     [Fact]
     [Trait("Kind", "Property")]
-    public async Task Worker_killed_at_random_moments_asks_for_no_approval_twice_and_repeats_no_recorded_job()
+    public async Task Worker_killed_at_random_moments_asks_again_only_for_an_interrupted_command_and_repeats_no_recorded_job()
     {
         var kills = Rounds.Of(5);
         var seed = Rounds.Seed();
@@ -35,6 +33,61 @@ public sealed class WorkerTests(ServiceProcess service, ITestOutputHelper output
         var random = new Random(seed);
         while (kills > 0)
             await CompleteAsync(new WorkerRun(service), () => kills-- > 0 ? random.Next(1, 4) : null);
+    }
+
+    public static TheoryData<bool, string, string> Kills()
+    {
+        var kills = new TheoryData<bool, string, string>();
+        foreach (var step in (string[])["build", "test", "approval", "release", "announce"])
+        {
+            foreach (var signal in (string[])["TERM", "KILL"])
+            {
+                kills.Add(false, signal, step);
+                kills.Add(true, signal, step);
+            }
+        }
+
+        return kills;
+    }
+
+    [Theory]
+    [Trait("Gate", "CI")]
+    [InlineData(false, "TERM")]
+    [InlineData(false, "KILL")]
+    [InlineData(true, "TERM")]
+    [InlineData(true, "KILL")]
+    public Task Interrupted_deployment_does_not_overlap_and_asks_again(bool usesCli, string signal) =>
+        Run_that_is_killed_at_a_step_repeats_only_that_step(usesCli, signal, "deploy");
+
+    [Theory]
+    [MemberData(nameof(Kills))]
+    public async Task Run_that_is_killed_at_a_step_repeats_only_that_step(bool usesCli, string signal, string step)
+    {
+        var run = new WorkerRun(service) { UsesCli = usesCli };
+        var isCommand = step is not ("approval" or "release");
+        await using (run.Hold(step))
+        {
+            using var worker = run.Start();
+            await Eventually.Async(async () =>
+            {
+                var pending = (await RequestsAsync(run.WorkflowId)).Find(request => request.Status == ApprovalStatus.Pending);
+                if (pending is not null && pending.JobId != step)
+                    await service.ClientOf("ann", "approver").ApproveAsync(pending.Id);
+                return pending?.JobId == step || run.Ran().Contains(step);
+            });
+            (await WorkerRun.StopAsync(worker, signal)).ShouldBe(signal == "TERM" ? 143 : 137);
+            run.HasReceivedSigterm.ShouldBe(isCommand && signal == "TERM");
+            if (isCommand && signal == "KILL")
+            {
+                using var waiting = run.Start();
+                await Eventually.Async(() => run.HasPrinted($"{step}: running: an earlier attempt is still running"));
+                await WorkerRun.StopAsync(waiting, signal);
+            }
+        }
+
+        await CompleteAsync(run, () => null);
+
+        run.Ran().CountBy(job => job, StringComparer.Ordinal).ShouldAllBe(job => job.Value == (job.Key == step ? 2 : 1));
     }
 
     /// <summary>Restarts the worker and approves its requests until the workflow is complete.</summary>
@@ -69,7 +122,10 @@ public sealed class WorkerTests(ServiceProcess service, ITestOutputHelper output
         }
 
         run.Ran().Distinct().ShouldBe(["build", "test", "deploy", "announce"]);
-        (await RequestsAsync(run.WorkflowId)).Select(approval => approval.JobId).ShouldBe(["approval", "release"], ignoreOrder: true);
+        run.ShouldHaveUsedEachApprovalOnce();
+        string[] gates =
+            [.. Enumerable.Repeat("approval", run.StartsOf("deploy")), .. Enumerable.Repeat("release", run.StartsOf("announce"))];
+        (await RequestsAsync(run.WorkflowId)).Select(approval => approval.JobId).ShouldBe(gates, ignoreOrder: true);
     }
 
     private async Task<List<Approval>> RequestsAsync(string workflowId)
@@ -81,53 +137,5 @@ public sealed class WorkerTests(ServiceProcess service, ITestOutputHelper output
         await foreach (var approval in client.HistoryAsync(new HistoryQuery(WorkflowId: workflowId)))
             found.Add(approval);
         return found;
-    }
-
-    /// <summary>The directory of one run: its workflow, the programs of its jobs, which log that they ran, and the journal.</summary>
-    private sealed class WorkerRun
-    {
-        private readonly string directory = Directory.CreateTempSubdirectory("approvals-worker-").FullName;
-        private readonly ServiceProcess service;
-
-        public WorkerRun(ServiceProcess service)
-        {
-            this.service = service;
-            ProcessReaper.Remove(directory);
-            File.WriteAllText(PathOf("deployment.json"), $$$"""
-                {"id": "{{{WorkflowId}}}", "jobs": [
-                  {"id": "build", "type": "build"},
-                  {"id": "test", "type": "build", "dependencies": ["build"]},
-                  {"id": "approval", "type": "approval", "dependencies": ["test"], "config": {"title": "Deploy?", "approvers": ["user:ann"]}},
-                  {"id": "deploy", "type": "deploy", "dependencies": ["approval"]},
-                  {"id": "release", "type": "approval", "dependencies": ["deploy"], "config": {"title": "Release?", "approvers": ["user:ann"]}},
-                  {"id": "announce", "type": "deploy", "dependencies": ["release"]}]}
-                """);
-            foreach (var program in new[] { "build.sh", "deploy.sh" })
-            {
-                File.WriteAllText(PathOf(program), "#!/bin/sh\necho $APPROVALS_JOB_ID >> ran\n");
-                if (!OperatingSystem.IsWindows())
-                    File.SetUnixFileMode(PathOf(program), UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-            }
-        }
-
-        public string WorkflowId { get; } = Guid.NewGuid().ToString();
-
-        public Process Start()
-        {
-            var start = new ProcessStartInfo("dotnet", [typeof(WorkerTests).Assembly.Location, "4711"]) { WorkingDirectory = directory };
-            start.Environment["APPROVALS_URL"] = service.Address.ToString();
-            start.Environment["APPROVALS_TOKEN"] = ServiceProcess.TokenOf("ci", "requester");
-            return Process.Start(start)!;
-        }
-
-        /// <summary>The jobs that ran, in this order.</summary>
-        public string[] Ran() => File.Exists(PathOf("ran")) ? File.ReadAllLines(PathOf("ran")) : [];
-
-        /// <summary>The jobs whose success is in the journal.</summary>
-        public HashSet<string> Recorded() => !File.Exists(PathOf("deployment-4711.journal"))
-            ? new(StringComparer.Ordinal)
-            : File.ReadAllText(PathOf("deployment-4711.journal")).Split('\n')[..^1].Skip(1).Select(line => JsonElement.Parse(line).GetProperty("job").GetString()!).ToHashSet(StringComparer.Ordinal);
-
-        private string PathOf(string file) => Path.Combine(directory, file);
     }
 }
