@@ -23,6 +23,15 @@ internal sealed partial class Approver(RealService service) : IDisposable
         return IdIn(shell.Error)!;
     }
 
+    /// <summary>Waits until the script has printed the link to a request other than these.</summary>
+    public static async Task<string> NextIdInAsync(Shell shell, params string[] known)
+    {
+        await Eventually.Async(() => Others().Any());
+        return Others().First();
+
+        IEnumerable<string> Others() => PageLink().Matches(shell.Error).Select(link => link.Groups["id"].Value).Except(known);
+    }
+
     public async Task<JsonNode> GetAsync(string path) => JsonNode.Parse(await http.GetStringAsync(path))!;
 
     public async Task ApproveAsync(string id, string body = "{}")

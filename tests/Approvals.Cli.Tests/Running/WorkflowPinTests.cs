@@ -1,0 +1,123 @@
+using Approvals.Cli.Tests.Support;
+
+namespace Approvals.Cli.Tests.Running;
+
+/// <summary>When <c>approvals workflow run</c> checks its files, and what approvers learn about a change.</summary>
+[Trait("Tier", "System")]
+[Trait("Gate", "CI")]
+public sealed class WorkflowPinTests(RealService service) : IClassFixture<RealService>, IDisposable
+{
+    private const string Commit = "git -c user.name=a -c user.email=a@example.com commit -qam next";
+    private const string Command = "approvals workflow run w.yaml --journal run.jsonl";
+    private const string Gate = """type: approval, config: {title: Release, approvers: ["group:ops"]}""";
+
+    private const string Checkout = $"""
+        git init -qb main; mkdir out; echo out > .gitignore; echo 1 > out/model.pt; echo 'echo deployed' > deploy.sh; git add .; {Commit}
+
+        """;
+
+    private readonly RunScripts scripts = new(service);
+
+    public void Dispose() => scripts.Dispose();
+
+    [Theory]
+    [InlineData("echo other branch")]
+    [InlineData("PASSWORD=not-shown")]
+    public async Task Branch_that_is_switched_during_a_job_asks_again_and_names_the_script(string script)
+    {
+        Write($"id: gate, {Gate}", Job("deploy", "migrate", "sh deploy.sh"), Job("migrate", "gate", "git checkout -q other"));
+        var branch = $"git checkout -qb other; echo '{script}' > deploy.sh; {Commit}; git checkout -q main";
+        using var shell = scripts.Start($"{Checkout}{branch}; {Command}");
+        var first = await Approver.IdInAsync(shell);
+        ((string)(await scripts.Ann.GetAsync(first))["description"]!).ShouldMatch("(?s)# migrate.*# deploy");
+
+        await scripts.Ann.ApproveAsync(first);
+
+        (await WarningsOfNextAsync(shell, first)).ShouldContain("Files changed after this run first asked: deploy.sh.");
+        shell.Error.ShouldNotContain("deploy: started");
+    }
+
+    [Theory]
+    [InlineData("--pin out", "sh deploy.sh")]
+    [InlineData("", "sh deploy.sh out/model.pt")]
+    public async Task Overwritten_model_is_named_with_a_warning_about_the_metric(string option, string ship)
+    {
+        Write(
+            Job("train", "", "echo auc=0.93 > $APPROVALS_JOB_OUTPUT"),
+            "id: gate, type: approval, dependencies: [train], config: {title: Promote, contextFrom: {auc: /train/auc}}",
+            Job("ship", "gate", ship));
+        using var shell = scripts.Start($"{Checkout}{Command} {option}");
+        var first = await Approver.IdInAsync(shell);
+
+        scripts.Folder.Write("out/model.pt", "2");
+        await scripts.Ann.ApproveAsync(first);
+
+        (await WarningsOfNextAsync(shell, first)).ShouldContain("out/model.pt. The values in this request come from before the change.");
+    }
+
+    [Fact]
+    public async Task Change_during_the_wait_for_another_approval_concerns_both()
+    {
+        Write(
+            $"id: first, {Gate}", Job("stage", "first", "echo"), $"id: second, dependencies: [stage], {Gate}",
+            Job("ship", "first, second", "cat out/model.pt"));
+        using var shell = scripts.Start(Checkout + Command);
+        List<string> ids = [];
+
+        foreach (var gate in (string[])["first", "second", "second", "first"])
+        {
+            ids.Add(await Approver.NextIdInAsync(shell, [.. ids]));
+            ((string?)(await scripts.Ann.GetAsync(ids[^1]))["jobId"]).ShouldBe(gate);
+            if (ids.Count == 2)
+                scripts.Folder.Write("out/model.pt", "2");
+            await scripts.Ann.ApproveAsync(ids[^1]);
+        }
+
+        (await shell.EndAsync()).Exit.ShouldBe(0, shell.Error);
+    }
+
+    [Fact]
+    public async Task Output_of_a_finished_job_and_a_new_commit_message_need_no_approval()
+    {
+        Write($"id: gate, {Gate}", Job("build", "gate", "cp deploy.sh out"), Job("deploy", "build", "printenv READY"));
+        var (failed, _) = await scripts.ApproveAfterAsync(Checkout + Command, $"{Commit} --amend -m reworded");
+        failed.Error.ShouldContain("deploy: failed");
+
+        var resumed = await scripts.RunAsync($"READY=1 {Command}");
+
+        resumed.Exit.ShouldBe(0, resumed.Error);
+    }
+
+    [Fact]
+    public async Task Resumed_run_cannot_exempt_more_than_approvers_read()
+    {
+        Write($"id: gate, {Gate}", Job("deploy", "gate", "exit 1"));
+        var (_, first) = await scripts.ApproveAfterAsync(Checkout + Command, "true");
+
+        using var resumed = scripts.Start($"echo >> deploy.sh; {Command} --no-pin deploy.sh");
+
+        (await WarningsOfNextAsync(resumed, first)).ShouldContain("--no-pin deploy.sh");
+    }
+
+    [Fact]
+    public async Task Error_after_a_revocation_names_the_option_that_asks_again()
+    {
+        Write($"id: gate, {Gate}", Job("deploy", "gate", "printenv READY"));
+        var (_, first) = await scripts.ApproveAfterAsync(Checkout + Command, "true");
+
+        var revoked = await scripts.RunAsync($"approvals revoke {first} --reason Typo; {Command}");
+        var (resumed, _) = await scripts.ApproveAfterAsync($"READY=1 {Command} --ask-again", "true");
+
+        revoked.Error.ShouldContain("resume the run with --ask-again");
+        (revoked.Exit, resumed.Exit).ShouldBe((14, 0), resumed.Error);
+    }
+
+    private static string Job(string id, string after, string run) =>
+        $"id: {id}, type: sh, dependencies: [{after}], config: {{run: '{run}'}}";
+
+    private void Write(params string[] jobs) =>
+        scripts.Folder.Write("w.yaml", $"id: w{Guid.NewGuid():N}\njobs:\n" + string.Concat(jobs.Select(job => $"  - {{{job}}}\n")));
+
+    private async Task<string> WarningsOfNextAsync(Shell shell, string first) =>
+        (await scripts.Ann.GetAsync($"{await Approver.NextIdInAsync(shell, first)}/content"))["warnings"]!.ToJsonString();
+}
