@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures `approvals run` in a large Git checkout. See bench/README.md."""
+"""Measures `approvals run` with many or large files. See bench/README.md."""
 import argparse
 import contextlib
 import json
@@ -43,6 +43,20 @@ def generate(checkout: pathlib.Path, count: int) -> None:
     git("update-index", "--refresh", "--force-write-index")
 
 
+def generate_output(checkout: pathlib.Path, kind: str, count: int) -> None:
+    """Writes `out`, which Git ignores, as a large file or a directory."""
+    (checkout / ".git/info").mkdir(exist_ok=True)
+    (checkout / ".git/info/exclude").write_text("out\n")
+    if kind == "file":
+        with open(checkout / "out", "wb") as file:
+            file.truncate(5 << 30)
+        return
+    for number in range(count):
+        folder = checkout / f"out/part{number // FILES_PER_DIRECTORY}"
+        folder.mkdir(parents=True, exist_ok=True)
+        (folder / f"file{number}.bin").write_text(f"{number}\n")
+
+
 def children_seconds() -> float:
     usage = resource.getrusage(resource.RUSAGE_CHILDREN)
     return usage.ru_utime + usage.ru_stime
@@ -61,11 +75,12 @@ def run(command: list[str], checkout: pathlib.Path, server: Server) -> float:
     request.write_text(json.dumps(REQUEST))
     before = children_seconds()
     result = subprocess.run(
-        [*command, "--file", request, "--wait-for", "30s", "--", "true"],
+        [*command, "--file", request, "--wait-for", "30s",
+         "--", "true", "out"],
         cwd=checkout, env=environment, stdin=subprocess.DEVNULL,
         capture_output=True, text=True)
-    # A run that warns has pinned less than the whole checkout.
-    if result.returncode != 0 or "Warning" in result.stderr:
+    pins_less = "Warning" in result.stderr or "not pinned" in result.stderr
+    if result.returncode != 0 or pins_less:
         raise RuntimeError(f"Exit code {result.returncode}: {result.stderr}")
     return children_seconds() - before
 
@@ -94,6 +109,9 @@ def main() -> None:
         help="the path of another CLI; default: the same with --no-pin .")
     parser.add_argument("--files", type=int, default=100_000)
     parser.add_argument("--pairs", type=int, default=7)
+    parser.add_argument(
+        "--named", choices=["file", "directory"],
+        help="name an ignored file of 5 GiB, or a directory with the files")
     options = parser.parse_args()
     pinned = [os.path.abspath(options.cli), "run"]
     baseline = (
@@ -102,7 +120,9 @@ def main() -> None:
     with contextlib.ExitStack() as cleanup:
         folder = pathlib.Path(
             cleanup.enter_context(tempfile.TemporaryDirectory())).resolve()
-        generate(folder / "checkout", options.files)
+        generate(folder / "checkout", 1 if options.named else options.files)
+        if options.named:
+            generate_output(folder / "checkout", options.named, options.files)
         server = Server(options.assembly, Sqlite(folder), folder, cleanup)
         measure(
             {"pinned": pinned, "baseline": baseline}, folder / "checkout",
