@@ -34,6 +34,8 @@ internal sealed class CommandAttempt(RunJournal journal, Job job, IReadOnlyDicti
         }
     }
 
+    public void NoteCancellation() => wasSignalled = true;
+
     /// <summary>The runtime and shells report signal N as 128 + N.</summary>
     public void NoteExit(int code) => wasSignalled |= !OperatingSystem.IsWindows() && code is > 128 and < 160;
 

@@ -83,6 +83,7 @@ public sealed class CommandJobHandler(string program, params string[] arguments)
         }
         catch (OperationCanceledException)
         {
+            run.Attempt?.NoteCancellation();
             await ProcessTree.StopAsync(process, await StopSignal().ConfigureAwait(false)).ConfigureAwait(false);
             await ReadRestAsync(process).ConfigureAwait(false);
             throw;

@@ -5,6 +5,9 @@ namespace Approvals.Client.Workflows;
 /// <summary>Reads and compares the files of the jobs that an approval covers, through the handlers of those jobs.</summary>
 internal sealed class CoveredFiles(IReadOnlyDictionary<string, IJobHandler> handlers, RunJournal journal, CancellationToken stop)
 {
+    /// <summary>The journal can be in a directory that a command names.</summary>
+    private readonly string journalKey = journal.FullName is null ? "" : PinSet.KeyOf(journal.FullName);
+
     public static Dictionary<string, Dictionary<string, string>> DigestsOf(Dictionary<string, JobPins> pins) =>
         pins.ToDictionary(files => files.Key, files => files.Value.Digests, StringComparer.Ordinal);
 
@@ -17,8 +20,10 @@ internal sealed class CoveredFiles(IReadOnlyDictionary<string, IJobHandler> hand
         var pins = new Dictionary<string, JobPins>(StringComparer.Ordinal);
         foreach (var (handler, jobs) in ByHandler(covered))
         {
-            if (handler.Pin(jobs, stop) is { } files)
-                pins[NameOf(handler)] = files;
+            if (handler.Pin(jobs, stop) is not { } files)
+                continue;
+            files.Digests.Remove(journalKey);
+            pins[NameOf(handler)] = files;
         }
 
         return pins;
@@ -26,6 +31,7 @@ internal sealed class CoveredFiles(IReadOnlyDictionary<string, IJobHandler> hand
 
     public List<string> FindChanges(List<Job> covered, Dictionary<string, Dictionary<string, string>> pinned) => ByHandler(covered)
         .SelectMany(one => one.Handler.FindChanges(one.Jobs, pinned.GetValueOrDefault(NameOf(one.Handler), []), stop))
+        .Where(key => key != journalKey)
         .ToList();
 
     public bool HaveScriptsChanged(Job job, Dictionary<string, Dictionary<string, string>> pinned)

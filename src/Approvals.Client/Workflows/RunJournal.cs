@@ -23,6 +23,9 @@ internal sealed class RunJournal : IDisposable
 
     public string RunId { get; }
 
+    /// <summary>Null for a run that is not kept.</summary>
+    public string? FullName => file?.Name;
+
     /// <summary>The key with which the run collects its approvals. Only a process that has the same journal can use them again.</summary>
     public string Collector { get; private init; } = Guid.NewGuid().ToString("N");
 

@@ -61,7 +61,8 @@ internal sealed class TrainingRun : IProgress<JobProgress>, IDisposable
             await Stage();
             return JobResult.Success();
         });
-        orchestrator.RegisterHandler("ship", new CommandJobHandler("sh", PathOf("ship.sh"), PathOf("model.pt")));
+        // The journal changes during every wait, and must not count as a changed file.
+        orchestrator.RegisterHandler("ship", new CommandJobHandler("sh", PathOf("ship.sh"), PathOf("model.pt"), PathOf("journal")));
         return orchestrator.ExecuteAsync(new Workflow(Name, jobs), null, stop)
             .WaitAsync(Eventually.DefaultDeadline, CancellationToken.None);
     }
