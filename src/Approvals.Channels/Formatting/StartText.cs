@@ -29,6 +29,8 @@ public static class StartText
         { Request.Administration: not null } => NotApplied,
         { Revocation: not null, CollectedAt: null, Result: null } => "No start was reported before the revocation.",
         { Revocation: not null, CollectedAt: null } => null,
+        { Revocation: not null, Request.Execution: not null } =>
+            "The workflow had already started. The revocation stops only the jobs that had not begun.",
         { Revocation: not null } => "The revocation came too late: the requester had already picked up the approval.",
         { Result: not null } => null,
         { CollectedAt: not null } => Started,

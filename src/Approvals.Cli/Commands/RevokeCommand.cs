@@ -21,7 +21,9 @@ internal static class RevokeCommand
             var id = await session.RequestIdAsync(parsed, parsed.GetValue(target), cancellationToken);
             var approval = await session.Client(parsed).RevokeAsync(id, parsed.GetValue(reason)!, cancellationToken);
             session.Print(parsed, ApprovalView.Details(approval, session.PageOf(approval.Id)));
-            if (approval.CollectedAt is not null)
+            if (approval is { CollectedAt: not null, Execution: not null })
+                session.Terminal.Tell("The workflow had already started. The revocation stops only the jobs that had not begun.");
+            else if (approval.CollectedAt is not null)
                 session.Terminal.Tell("The revocation came too late: the requester had already picked up the approval.");
             if (approval.Redeemed.Count > 0)
                 session.Terminal.Tell("Tokens that were already issued cannot be recalled. They remain valid until they expire.");

@@ -9,7 +9,7 @@ public sealed record Execution
     /// <summary>The commands in dependency order. Approvers read them in the description.</summary>
     public IReadOnlyList<JobCommand>? Commands { get; init; }
 
-    /// <summary>The first of the pinned files that have changed since the run first asked.</summary>
+    /// <summary>The first of the pinned files that have changed during the run.</summary>
     public IReadOnlyList<string>? ChangedFiles { get; init; }
 
     /// <summary>The number of changed files that <see cref="ChangedFiles"/> leaves out.</summary>

@@ -94,6 +94,8 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
             return new RequestNotice($"{subject} was already started under an earlier approval");
         var (verb, detail) = last.Result?.Outcome switch
         {
+            // The runner reports an interruption as a failure, although the command may have finished.
+            not ResultOutcome.Succeeded when approval.Request.Execution?.InterruptedJobs is { Count: > 0 } => ("was already started", "."),
             null => ("was already started", ". No result has been reported."),
             ResultOutcome.Failed => ("already ran", " and failed."),
             _ => ("already ran", " and succeeded."),

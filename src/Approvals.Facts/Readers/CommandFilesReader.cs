@@ -39,7 +39,7 @@ internal static class CommandFilesReader
     /// <summary>True if the list shows all the code that the command reads, and that code is SQL.</summary>
     public static bool IsSql(JsonElement list)
     {
-        var code = list.Items().Where(file => !IsOnlyNamed(file)).ToList();
+        var code = list.Items().Where(file => file.Member("content").HasValue() || file.Member("runs").IsTrue()).ToList();
         return code.Count > 0 && code.TrueForAll(file => SqlReader.LooksLikeSql(file.Member("content").AsString() ?? ""));
     }
 

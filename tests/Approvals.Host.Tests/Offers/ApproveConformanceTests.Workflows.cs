@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 
 namespace Approvals.Host.Tests.Offers;
 
@@ -7,7 +8,7 @@ public sealed partial class ApproveConformanceTests
 {
     [Theory]
     [InlineData("changedFiles",
-        "Files changed after this run first asked: out/model.pt. The values in this request come from before the change.", false)]
+        "Files changed during this run: out/model.pt. The values in this request come from before the change.", false)]
     [InlineData("interruptedJobs", "An earlier attempt was interrupted: out/model.pt.", true)]
     public async Task Reason_of_a_repeated_workflow_request_is_shown(string field, string sentence, bool offersApprove)
     {
@@ -35,6 +36,34 @@ public sealed partial class ApproveConformanceTests
         var texts = await ShouldShowAsync(await AskForCommandAsync("./ship.sh production"), "An earlier version", "The commands changed.");
 
         texts.ShouldAllBe(text => !text.Contains("Nothing changed"));
+    }
+
+    [Fact]
+    public async Task Interrupted_run_is_not_called_a_failure()
+    {
+        var execution = JsonElement.Parse("""{"interruptedJobs":["ship"]}""");
+        var body = new { title = "Promote", workflowId = "interrupted", approvers = Ann, context = new { auc = 0.9 }, execution };
+        await RunAsync(await places.CreateAsAsync(Job, body), "failed");
+
+        var page = await places.ReadPageAsync("/approvals/" + await places.CreateAsAsync(Job, body));
+
+        page.ShouldContain("This was already started on");
+        page.ShouldNotContain("and failed");
+    }
+
+    [Fact]
+    public async Task Same_SQL_is_recognized_beside_a_database_that_is_not_pinned()
+    {
+        await RunAsync(await AskAsync("database", ContextAt("1234567")), "failed");
+
+        (await places.ReadPageAsync("/approvals/" + await AskAsync("database", ContextAt("abcdef0")))).ShouldContain("The same SQL");
+
+        static JsonNode ContextAt(string commit)
+        {
+            var context = JsonSerializer.SerializeToNode(SqlRun(OneRow, commit))!;
+            context["commandFiles"]!.AsArray().Add(new JsonObject { ["name"] = "app.db", ["notShown"] = "it is a database." });
+            return context;
+        }
     }
 
     [Fact]
