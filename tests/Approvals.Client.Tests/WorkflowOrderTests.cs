@@ -78,6 +78,22 @@ public sealed class WorkflowOrderTests(ServiceProcess service) : IProgress<JobPr
     }
 
     [Fact]
+    public async Task Parallel_gates_for_the_same_job_do_not_replace_each_other()
+    {
+        var config = JsonElement.Parse("""{"title": "Deploy", "concurrency": "production"}""");
+        Job[] jobs = [new("first", "approval", [], config), new("second", "approval", [], config), Step("deploy", "first", "second")];
+        var running = RunAsync(_ => Task.CompletedTask, jobs);
+        await Eventually.Async(() => lines.Count(line => line.Contains(" is waiting for ", StringComparison.Ordinal)) == 2);
+
+        var pending = await Client.PendingAsync(new() { WorkflowId = name }).ToListAsync();
+        pending.Count(request => request.Concurrency == "production").ShouldBe(1);
+        foreach (var request in pending)
+            await service.ClientOf("ann", "approver").ApproveAsync(request.Id);
+
+        (await running).Succeeded.ShouldBeTrue();
+    }
+
+    [Fact]
     public async Task Later_job_does_not_continue_after_a_newer_run_has_started()
     {
         var result = await RunAsync(

@@ -64,6 +64,13 @@ internal sealed class ShellJobHandler(
         static bool IsNamedBy(List<UsedFile> files, string key) => files.Exists(file => PinSet.IsIn(file.Path, key));
     }
 
+    public Dictionary<string, string> ReadNamedFiles(Job job, CancellationToken cancellationToken)
+    {
+        var pins = new AutomaticPins(() => FilesOf([job]), choices with { Unpinned = [.. choices.Unpinned, "."] }, git);
+        pins.Pin(withUntracked: false, ciCommit: null, cancellationToken);
+        return pins.Digests;
+    }
+
     public IEnumerable<string> ScriptsOf(Job job) => JobFiles.CodeOf(CommandOf(job) ?? "")
         .Where(file => file.UnpinnedReason is null && !choices.IsUnpinned(file.Path))
         .Select(file => file.Path);

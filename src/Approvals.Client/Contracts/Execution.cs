@@ -6,7 +6,7 @@ public sealed record Execution
     /// <summary>The first 100 commands, in dependency order.</summary>
     public IReadOnlyList<JobCommand>? Commands { get; set; }
 
-    /// <summary>The first of the pinned files that have changed since the run first asked.</summary>
+    /// <summary>The first of the pinned files that have changed during the run.</summary>
     public IReadOnlyList<string>? ChangedFiles { get; set; }
 
     /// <summary>The number of changed files that <see cref="ChangedFiles"/> leaves out.</summary>

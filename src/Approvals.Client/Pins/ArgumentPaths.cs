@@ -45,7 +45,7 @@ internal static class ArgumentPaths
         return Expand(Path.GetDirectoryName(path) ?? "").SelectMany(folder => EntriesOf(folder, name));
     }
 
-    private static bool LooksLikePath(string text) => text.AsSpan().ContainsAny('.', '/');
+    public static bool LooksLikePath(string text) => text.AsSpan().ContainsAny('.', '/');
 
     /// <summary>A plain word before a colon is a host, image or scheme. An absolute path after it is not on this machine.</summary>
     private static IEnumerable<string> LocalSidesOf(string part)

@@ -99,7 +99,7 @@ internal sealed class ApprovalResults
     }
 
     public static ResultReport ReportOfInterrupted(IEnumerable<string> jobs) =>
-        new(ResultOutcome.Failed, Message: $"Jobs that were interrupted: {ListOf(jobs.Order(StringComparer.Ordinal))}.");
+        new(ResultOutcome.Failed, Message: $"Interrupted jobs, with an unknown outcome: {ListOf(jobs.Order(StringComparer.Ordinal))}.");
 
     private static string VerbOf(JobStatus status) => status switch
     {

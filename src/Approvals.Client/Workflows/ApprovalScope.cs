@@ -8,7 +8,7 @@ internal sealed record ApprovalScope(string Collector, CoveredCommands Commands)
     /// <summary>True if the orchestrator collects the approval before a job. Otherwise the handler collects it immediately.</summary>
     public bool IsCollectedLater { get; init; }
 
-    /// <summary>The approval jobs that this job depends on, directly or indirectly.</summary>
+    /// <summary>The earlier or parallel approval jobs that every job after this one also depends on.</summary>
     public IEnumerable<Job> EarlierGates { get; init; } = [];
 
     /// <summary>Says whether the run has started a request.</summary>

@@ -13,7 +13,7 @@ internal sealed class ApprovalScopes(
 
     public bool GatesJobs(Job gate) =>
         results.CoveredBy(gate.Id).Count > 0
-        || workflow.Jobs.Any(job => !gates.Contains(job) && demand.RequiredBy(job.Id).Contains(gate.Id, StringComparer.Ordinal));
+        || workflow.Jobs.Any(job => !gates.Contains(job) && Requires(job, gate));
 
     /// <summary>Pins the covered commands, and gives the run its <see cref="JobRun.Scope"/>.</summary>
     /// <param name="job">The job of the workflow. A wrapper may have changed the job in the run.</param>
@@ -25,12 +25,12 @@ internal sealed class ApprovalScopes(
         if (commands.Coverage is { } coverage)
             run.Report(coverage);
         if (commands.ChangedFiles.Count > 0)
-            run.Report($"changed since the first request: {CoveredCommands.NamesOf(commands.ChangedFiles)}");
+            run.Report($"changed during this run: {CoveredCommands.NamesOf(commands.ChangedFiles)}");
         var scope = new ApprovalScope(journal.Collector, commands)
         {
             // A wrapper may act on the approval itself.
             IsCollectedLater = gates.IsDirect(job) && GatesJobs(job),
-            EarlierGates = workflow.Jobs.IntersectBy(demand.RequiredBy(job.Id), gate => gate.Id, StringComparer.Ordinal),
+            EarlierGates = GatesBefore(job),
             IsOwn = IsOwn,
             AskAgain = AskAgain,
             MayBeResumed = journal.MayBeResumed,
@@ -61,6 +61,18 @@ internal sealed class ApprovalScopes(
             throw new OperationCanceledException("The journal already has this approval.", found.Token);
         }
     }
+
+    private IEnumerable<Job> GatesBefore(Job gate)
+    {
+        var gated = workflow.Jobs.Where(job => !gates.Contains(job) && Requires(job, gate)).DefaultIfEmpty(gate).ToList();
+        foreach (var earlier in workflow.InOrder().TakeWhile(job => job.Id != gate.Id).Where(gates.Contains))
+        {
+            if (gated.TrueForAll(job => Requires(job, earlier)))
+                yield return earlier;
+        }
+    }
+
+    private bool Requires(Job job, Job gate) => demand.RequiredBy(job.Id).Contains(gate.Id, StringComparer.Ordinal);
 
     private void Register(Job job, ApprovalJobHandler handler)
     {

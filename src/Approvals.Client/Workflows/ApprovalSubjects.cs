@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Text.Json;
 using Approvals.Client.Contracts;
 using Approvals.Domain.Json;
 
@@ -9,6 +10,7 @@ internal sealed class ApprovalSubjects(
     IReadOnlyDictionary<string, Job> jobs,
     IReadOnlyDictionary<string, IJobHandler> handlers,
     ApprovalResults approvalResults,
+    OutputFiles outputFiles,
     RunJournal journal,
     CancellationToken stop)
 {
@@ -25,14 +27,17 @@ internal sealed class ApprovalSubjects(
     {
         var covered = CoveredBy(gate);
         var pins = files.Pin(covered);
+        var values = ContextReferences.ValuesOf(gate, dependencies);
+        if (outputFiles.Pin(values) is { Coverage: not null } named)
+            pins[OutputFiles.Key] = named;
         var described = Describe(covered);
         var commands = new CoveredCommands(described, pins, id => files.IsFinished(jobs[id]));
-        var outputs = ContextReferences.ValuesOf(gate, dependencies) is { } values ? CanonicalJson.Hash(values) : null;
+        var outputs = values is null ? null : CanonicalJson.Hash(values.Value);
         // New outputs describe the new files.
         var earlier = journal.Current.Subjects.TryGetValue(gate.Id, out var last) && last.Outputs == outputs ? last : null;
-        var changed = earlier?.ChangedFiles ?? [];
+        var changed = earlier?.ChangedFiles ?? outputFiles.FindChangesSinceOutput(gate, pins.Values);
         if (earlier is not null && earlier.Hash != commands.Hash)
-            changed = [.. files.FindChanges(covered, earlier.Files).Union(changed, StringComparer.Ordinal)];
+            changed = [.. FindChanges(covered, values, earlier).Union(changed, StringComparer.Ordinal)];
         if (earlier?.Hash != commands.Hash || journal.Find(gate.Id) is not null)
         {
             var hashes = described.ToDictionary(job => job.JobId, job => CoveredCommands.HashOf(job.Command!), StringComparer.Ordinal);
@@ -63,9 +68,12 @@ internal sealed class ApprovalSubjects(
         if (output.CommandsHash is not { } approved)
             return null;
         var subject = journal.Current.Subjects.TryGetValue(gate.Id, out var last) && last.Hash == approved ? last : null;
-        if (!matches.GetOrAdd(output.ApprovalId, new Lazy<bool>(() => Matches(gate, approved, subject))).Value)
+        if (!matches.GetOrAdd(output.ApprovalId, new Lazy<bool>(() => Matches(gate, output, subject))).Value)
             return OtherSubject;
-        return subject is not null && Covers(gate, next) && files.HaveScriptsChanged(next, subject.Files) ? OtherSubject : null;
+        if (subject is null || !Covers(gate, next))
+            return null;
+        var hasChanged = files.HaveScriptsChanged(next, subject.Files) || outputFiles.HaveChanged(gate, next, output.Context, subject);
+        return hasChanged ? OtherSubject : null;
     }
 
     /// <summary>The covered jobs that an earlier process left unfinished and that are not safe to repeat, by their request.</summary>
@@ -92,16 +100,19 @@ internal sealed class ApprovalSubjects(
     }
 
     /// <param name="subject">Null if a version before 0.6.0 asked. It recorded no interruptions, so no command matches.</param>
-    private bool Matches(Job gate, string approved, SubjectRecord? subject)
+    private bool Matches(Job gate, ApprovalOutput approved, SubjectRecord? subject)
     {
         var covered = CoveredBy(gate);
         if (subject is null)
-            return new CoveredCommands(Describe(covered), files.Pin(covered), _ => false).Hash == approved;
+            return new CoveredCommands(Describe(covered), files.Pin(covered), _ => false).Hash == approved.CommandsHash;
         return covered.TrueForAll(job => files.IsFinished(job) || HashOf(job) == subject.Commands.GetValueOrDefault(job.Id))
-            && files.FindChanges(covered, subject.Files).Count == 0;
+            && !FindChanges(covered, approved.Context, subject).Any();
 
         string? HashOf(Job job) => CommandOf(job) is { } command ? CoveredCommands.HashOf(command) : null;
     }
+
+    private IEnumerable<string> FindChanges(List<Job> covered, JsonElement? values, SubjectRecord subject) =>
+        files.FindChanges(covered, subject.Files).Concat(outputFiles.FindChanges(values, subject));
 
     private List<Job> CoveredBy(Job gate) => [.. approvalResults.CoveredBy(gate.Id).Select(id => jobs[id])];
 

@@ -29,8 +29,11 @@ public sealed class CommandJobHandler(string program, params string[] arguments)
     /// <param name="job">The job.</param>
     public string Describe(Job job) => WithConfig(string.Join(' ', arguments.Prepend(program).Select(Quote)), job.Config);
 
-    JobPins? IFileJobHandler.Pin(CoveredJobs jobs, CancellationToken cancellationToken) =>
-        jobs.Remaining.Count == 0 ? null : pins.Read(cancellationToken);
+    JobPins? IFileJobHandler.Pin(CoveredJobs jobs, CancellationToken cancellationToken)
+    {
+        var files = jobs.Remaining.Count == 0 ? null : pins.Read(cancellationToken);
+        return files?.Coverage is null ? files : files with { Coverage = $"{files.Coverage} Files that are not listed are not checked." };
+    }
 
     IEnumerable<string> IFileJobHandler.FindChanges(
         CoveredJobs jobs, IReadOnlyDictionary<string, string> pinned, CancellationToken cancellationToken) =>

@@ -25,7 +25,7 @@ internal sealed record CoveredCommands
 
     private const int FingerprintBytes = 8;
 
-    private const string ChangedText = "These files changed after this run first asked. Its values come from before the change:";
+    private const string ChangedText = "These files changed during this run. Its values come from before the change:";
 
     private const string InterruptedText = "These jobs were interrupted. Approving runs them again from the start:";
 

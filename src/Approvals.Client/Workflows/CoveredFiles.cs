@@ -5,9 +5,6 @@ namespace Approvals.Client.Workflows;
 /// <summary>Reads and compares the files of the jobs that an approval covers, through the handlers of those jobs.</summary>
 internal sealed class CoveredFiles(IReadOnlyDictionary<string, IJobHandler> handlers, RunJournal journal, CancellationToken stop)
 {
-    /// <summary>The journal can be in a directory that a command names.</summary>
-    private readonly string journalKey = journal.FullName is null ? "" : PinSet.KeyOf(journal.FullName);
-
     public static Dictionary<string, Dictionary<string, string>> DigestsOf(Dictionary<string, JobPins> pins) =>
         pins.ToDictionary(files => files.Key, files => files.Value.Digests, StringComparer.Ordinal);
 
@@ -22,7 +19,7 @@ internal sealed class CoveredFiles(IReadOnlyDictionary<string, IJobHandler> hand
         {
             if (handler.Pin(jobs, stop) is not { } files)
                 continue;
-            files.Digests.Remove(journalKey);
+            files.Digests.Remove(journal.PinKey);
             pins[NameOf(handler)] = files;
         }
 
@@ -31,7 +28,7 @@ internal sealed class CoveredFiles(IReadOnlyDictionary<string, IJobHandler> hand
 
     public List<string> FindChanges(List<Job> covered, Dictionary<string, Dictionary<string, string>> pinned) => ByHandler(covered)
         .SelectMany(one => one.Handler.FindChanges(one.Jobs, pinned.GetValueOrDefault(NameOf(one.Handler), []), stop))
-        .Where(key => key != journalKey)
+        .Except([journal.PinKey], StringComparer.Ordinal)
         .ToList();
 
     public bool HaveScriptsChanged(Job job, Dictionary<string, Dictionary<string, string>> pinned)

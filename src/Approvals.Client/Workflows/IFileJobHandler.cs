@@ -10,6 +10,10 @@ internal interface IFileJobHandler
     /// <summary>Names the files that differ from an earlier <see cref="Pin"/>, except the data that only finished jobs use.</summary>
     IEnumerable<string> FindChanges(CoveredJobs jobs, IReadOnlyDictionary<string, string> pinned, CancellationToken cancellationToken);
 
+    /// <summary>The digests of the files that one job names or that the user has pinned, without their checkout.</summary>
+    Dictionary<string, string> ReadNamedFiles(Job job, CancellationToken cancellationToken) =>
+        Pin(new CoveredJobs([job], []), cancellationToken)?.Digests ?? [];
+
     /// <summary>The paths of the pinned scripts that a job would run now.</summary>
     IEnumerable<string> ScriptsOf(Job job);
 }

@@ -10,6 +10,9 @@ internal sealed record JobRecord(string Job = "", JsonElement? Output = null, IR
     /// <inheritdoc cref="JobResult.WrappedOutput"/>
     public JsonElement? WrappedOutput { get; init; }
 
+    /// <summary>The digests of the job's files at its end. See <see cref="OutputFiles"/>.</summary>
+    public Dictionary<string, string>? Files { get; init; }
+
     public SubjectRecord? Asking { get; init; }
 
     public RequestRecord? Requested { get; init; }

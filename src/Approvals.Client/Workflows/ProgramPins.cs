@@ -17,16 +17,21 @@ internal sealed class ProgramPins(string program, string[] arguments)
     public JobPins Read(CancellationToken cancellationToken)
     {
         var digests = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var path in Scripts().Union(OwnProgram, StringComparer.Ordinal))
+        var pinned = Scripts().Union(OwnProgram, StringComparer.Ordinal).ToList();
+        foreach (var path in pinned)
             digests[PinSet.KeyOf(path)] = FileDigest.OfNamed(path, cancellationToken);
-        var exemptions = new List<string>();
+        var sentences = new List<string>();
         foreach (var (path, option) in Named().Where(argument => !digests.ContainsKey(PinSet.KeyOf(argument.Path))))
         {
             if ((FileKinds.ExemptionOf(path, option) ?? TryAdd(digests, path, cancellationToken)) is { } reason)
-                exemptions.Add($"{path} is not pinned, because {reason}.");
+                sentences.Add($"{path} is not pinned, because {reason}.");
+            else
+                pinned.Add(path);
         }
 
-        return new JobPins(exemptions.Count == 0 ? null : string.Join(' ', exemptions), digests);
+        if (pinned.Count > 0)
+            sentences.Insert(0, $"Pinned: {CoveredCommands.NamesOf(pinned)}.");
+        return new JobPins(sentences.Count == 0 ? null : string.Join(' ', sentences), digests);
     }
 
     /// <returns>The reason why the path cannot be pinned; null if it is pinned.</returns>

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using Approvals.Client.Pins;
 
 namespace Approvals.Client.Workflows;
 
@@ -23,8 +24,8 @@ internal sealed class RunJournal : IDisposable
 
     public string RunId { get; }
 
-    /// <summary>Null for a run that is not kept.</summary>
-    public string? FullName => file?.Name;
+    /// <summary>The journal is never pinned, even in a directory that a command names. Empty if there is no file.</summary>
+    public string PinKey => file is null ? "" : PinSet.KeyOf(file.Name);
 
     /// <summary>The key with which the run collects its approvals. Only a process that has the same journal can use them again.</summary>
     public string Collector { get; private init; } = Guid.NewGuid().ToString("N");

@@ -5,7 +5,7 @@ namespace Approvals.Client.Workflows;
 /// <param name="Commands">A hash of each covered job's description, by job ID.</param>
 /// <param name="Files">The digests of each handler's files, by the handler's first job type.</param>
 /// <param name="Outputs">A hash of the values of <c>contextFrom</c>; null if there are none.</param>
-/// <param name="ChangedFiles">The files that have changed since the job first asked with these values.</param>
+/// <param name="ChangedFiles">The files that have changed since these values were produced, or since the job first asked.</param>
 internal sealed record SubjectRecord(
     string Job, string Hash, Dictionary<string, string> Commands, Dictionary<string, Dictionary<string, string>> Files, string? Outputs,
     IReadOnlyList<string> ChangedFiles);

@@ -20,6 +20,7 @@ internal sealed class WorkflowRun : IDisposable
     private readonly ApprovalResults approvalResults;
     private readonly ResultReporter reporter;
     private readonly JobRuns runs;
+    private readonly OutputFiles outputFiles;
     private readonly ApprovalSubjects subjects;
     private readonly RequiredApprovals approvals;
 
@@ -45,7 +46,8 @@ internal sealed class WorkflowRun : IDisposable
         stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         journal.OnWriteFailure = stop.Cancel;
         runs = new JobRuns(stop.Token);
-        subjects = new ApprovalSubjects(jobs, handlers, approvalResults, journal, stop.Token);
+        outputFiles = new OutputFiles(workflow.Jobs, handlers, journal, stop.Token);
+        subjects = new ApprovalSubjects(jobs, handlers, approvalResults, outputFiles, journal, stop.Token);
         reporter = new ResultReporter(approvalResults, gates, ReportRunning, stop.Token);
         var checks = new ApprovalChecks(gates, journal, reporter, ReportRunning, options.AskAgain, stop.Token);
         approvals = new RequiredApprovals(jobs, gates, demand, runs, subjects, checks, AskAgainAsync, EndAsync);
@@ -187,7 +189,10 @@ internal sealed class WorkflowRun : IDisposable
             return result;
         }
 
-        journal.Append(new JobRecord(job.Id, result.Output, requests.Count == 0 ? null : requests) { WrappedOutput = wrapped });
+        var success = new JobRecord(job.Id, result.Output, requests.Count == 0 ? null : requests) { WrappedOutput = wrapped };
+        // Reading large files takes time, in which the process can be killed.
+        journal.Append(success);
+        outputFiles.Record(job, success);
         return result with { WrappedOutput = wrapped };
     }
 

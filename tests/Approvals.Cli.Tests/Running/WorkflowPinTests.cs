@@ -33,7 +33,7 @@ public sealed class WorkflowPinTests(RealService service) : IClassFixture<RealSe
 
         await scripts.Ann.ApproveAsync(first);
 
-        (await WarningsOfNextAsync(shell, first)).ShouldContain("Files changed after this run first asked: deploy.sh.");
+        (await WarningsOfNextAsync(shell, first)).ShouldContain("Files changed during this run: deploy.sh.");
         shell.Error.ShouldNotContain("deploy: started");
     }
 
@@ -53,6 +53,49 @@ public sealed class WorkflowPinTests(RealService service) : IClassFixture<RealSe
         await scripts.Ann.ApproveAsync(first);
 
         (await WarningsOfNextAsync(shell, first)).ShouldContain("out/model.pt. The values in this request come from before the change.");
+    }
+
+    [Theory]
+    [InlineData("", "cat out/model.pt", "0.93", "cat out/model.pt")]
+    [InlineData("--pin out", "echo", "0.93", "echo")]
+    [InlineData("", "echo", "$(ls o*/*)", "echo")]
+    public async Task Model_behind_a_value_is_checked_before_every_job(string option, string evaluate, string value, string ship)
+    {
+        Write(
+            Job("train", "", $"{evaluate}; echo value={value} > $APPROVALS_JOB_OUTPUT"), GateAfter("train"),
+            Job("stage", "gate", "echo 2 > out/model.pt"), Job("ship", "stage", ship));
+        using var shell = scripts.Start($"{Checkout}{Command} {option}");
+        var first = await Approver.IdInAsync(shell);
+
+        await scripts.Ann.ApproveAsync(first);
+
+        (await WarningsOfNextAsync(shell, first)).ShouldContain("out/model.pt");
+        shell.Error.ShouldNotContain("ship: started");
+        await scripts.Ann.ApproveAsync(await Approver.NextIdInAsync(shell, first));
+        (await shell.EndAsync()).Exit.ShouldBe(0, shell.Error);
+    }
+
+    [Fact]
+    public async Task First_request_warns_if_the_model_has_changed_since_its_evaluation()
+    {
+        Write(
+            Job("train", "", "cat out/model.pt; echo value=0.93 > $APPROVALS_JOB_OUTPUT"), Job("stage", "train", "echo 2 > out/model.pt"),
+            GateAfter("train, stage"), Job("ship", "gate", "cat out/model.pt"));
+        using var shell = scripts.Start(Checkout + Command);
+
+        (await WarningsOfNextAsync(shell, first: "")).ShouldContain("out/model.pt. The values in this request come from before");
+    }
+
+    [Fact]
+    public async Task Covered_jobs_can_write_each_others_data_and_move_the_model()
+    {
+        Write(
+            Job("train", "", "echo > out/values; echo value=out/model.pt > $APPROVALS_JOB_OUTPUT"), GateAfter("train"),
+            Job("stage", "gate", "echo 2 > out/values; mv out/model.pt out/live.pt"), Job("ship", "stage", "cat out/values out/live.pt"));
+
+        var (run, _) = await scripts.ApproveAfterAsync(Checkout + Command, "true");
+
+        run.Exit.ShouldBe(0, run.Error);
     }
 
     [Fact]
@@ -108,12 +151,16 @@ public sealed class WorkflowPinTests(RealService service) : IClassFixture<RealSe
         var revoked = await scripts.RunAsync($"approvals revoke {first} --reason Typo; {Command}");
         var (resumed, _) = await scripts.ApproveAfterAsync($"READY=1 {Command} --ask-again", "true");
 
+        revoked.Error.ShouldContain("stops only the jobs that had not begun");
         revoked.Error.ShouldContain("resume the run with --ask-again");
         (revoked.Exit, resumed.Exit).ShouldBe((14, 0), resumed.Error);
     }
 
     private static string Job(string id, string after, string run) =>
         $"id: {id}, type: sh, dependencies: [{after}], config: {{run: '{run}'}}";
+
+    private static string GateAfter(string jobs) =>
+        $"id: gate, type: approval, dependencies: [{jobs}], " + "config: {title: Promote, contextFrom: {value: /train/value}}";
 
     private void Write(params string[] jobs) =>
         scripts.Folder.Write("w.yaml", $"id: w{Guid.NewGuid():N}\njobs:\n" + string.Concat(jobs.Select(job => $"  - {{{job}}}\n")));
