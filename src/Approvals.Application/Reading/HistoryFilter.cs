@@ -30,6 +30,9 @@ public sealed record HistoryFilter
 
     public Cause? Cause { get; init; }
 
+    /// <summary>True selects the requests that a policy or an allowance approved automatically, and false selects all others.</summary>
+    public bool? IsAutomatic { get; init; }
+
     public Principal? Requester { get; init; }
 
     /// <summary>A person who voted.</summary>
