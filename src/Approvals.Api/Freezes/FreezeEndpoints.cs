@@ -67,11 +67,10 @@ internal static class FreezeEndpoints
         var hotfix = hotfixId is { } id ? await reader.FindAsync(id, request.Caller, request.Context.RequestAborted) : null;
         if (hotfixId is not null && hotfix is null)
             return Problems.Of(Refusal.NotFound, null);
-        if (await freezes.PreviewLiftAsync(request.Id, request.Context.RequestAborted) is not { } preview)
+        if (await freezes.PreviewLiftAsync(request.Id, hotfix, request.Context.RequestAborted) is not { } preview)
             return Problems.Of(FreezeService.NotFound, null);
-        var items = preview.Items.Where(item => hotfix is null || FreezeService.CanUndo(item, hotfix)).Select(clock.ListItemOf).ToList();
-        var total = preview.Total - (preview.Items.Count - items.Count);
-        return JsonAnswer.Of(new ReleaseList(items, total, items.ConvertAll(NoticesOf), LiftedRequests.Boundary));
+        var items = preview.Items.Select(clock.ListItemOf).ToList();
+        return JsonAnswer.Of(new ReleaseList(items, preview.Total, items.ConvertAll(NoticesOf), LiftedRequests.Boundary));
 
         IReadOnlyList<string> NoticesOf(ApprovalView item) =>
             [.. preview.Notices[item.Id].Select(notice => notice.Text(at => LocalTime.Text(at, TimeZoneInfo.Utc)))];

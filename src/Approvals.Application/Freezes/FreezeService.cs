@@ -74,14 +74,15 @@ public sealed class FreezeService(
     }
 
     /// <summary>Lists everyone's requests, so the result is only for operators.</summary>
+    /// <param name="hotfix">If not null, only the requests that can undo this one are listed and counted.</param>
     /// <returns>Null unless the freeze is current or planned.</returns>
-    public async Task<LiftPreview?> PreviewLiftAsync(Guid id, CancellationToken cancellationToken)
+    public async Task<LiftPreview?> PreviewLiftAsync(Guid id, Approval? hotfix, CancellationToken cancellationToken)
     {
         var freeze = (await ListAsync(cancellationToken)).FirstOrDefault(listed => listed.Id == id);
         if (freeze is null)
             return null;
 
-        var lifted = await ready.ReleasedByAsync(id, MaxPreviewItems, cancellationToken);
+        var lifted = await ready.ReleasedByAsync(id, item => hotfix is null || CanUndo(item, hotfix), MaxPreviewItems, cancellationToken);
         // Only a read by ID has the comments.
         var items = await Task.WhenAll(lifted.Items.Select(async item => await reader.FindAsync(item.Id, cancellationToken) ?? item));
         var notices = new Dictionary<Guid, IReadOnlyList<RequestNotice>>();
@@ -96,15 +97,15 @@ public sealed class FreezeService(
         var overtaken = new List<Approval>();
         foreach (var freeze in hotfix.Freezes?.Covering(hotfix, clock.RequireNow()) ?? [])
         {
-            var lifted = await ready.ReleasedByAsync(freeze.Id, MaxPreviewItems, cancellationToken);
-            overtaken.AddRange(lifted.Items.Where(item => CanUndo(item, hotfix)));
+            var lifted = await ready.ReleasedByAsync(freeze.Id, item => CanUndo(item, hotfix), MaxPreviewItems, cancellationToken);
+            overtaken.AddRange(lifted.Items);
         }
 
         return overtaken;
     }
 
     /// <summary>True if the held request can start after the hotfix, although it is older.</summary>
-    public static bool CanUndo(Approval held, Approval hotfix) => Overtakes(hotfix, held) && !AreOrdered(hotfix, held);
+    private static bool CanUndo(Approval held, Approval hotfix) => Overtakes(hotfix, held) && !AreOrdered(hotfix, held);
 
     private static bool Overtakes(Approval hotfix, Approval held) =>
         hotfix.CreatedAt > held.CreatedAt && hotfix.Request.Policy?.Name == held.Request.Policy?.Name;

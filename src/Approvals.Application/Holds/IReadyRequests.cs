@@ -1,10 +1,13 @@
+using Approvals.Domain;
+
 namespace Approvals.Application.Holds;
 
 /// <summary>Finds the requests that have their approvals and wait for a hold to end. IDs are returned in ascending order.</summary>
 public interface IReadyRequests
 {
     /// <summary>The requests that would be released if the freeze were lifted now.</summary>
-    Task<LiftedRequests> ReleasedByAsync(Guid freeze, int limit, CancellationToken cancellationToken);
+    /// <param name="filter">Selects the requests to list and count; null selects all.</param>
+    Task<LiftedRequests> ReleasedByAsync(Guid freeze, Func<Approval, bool>? filter, int limit, CancellationToken cancellationToken);
 
     /// <summary>The requests that the allowance of an approval made ready.</summary>
     Task<IReadOnlyList<Guid>> AllowedByAsync(Guid allowance, CancellationToken cancellationToken);

@@ -2,7 +2,8 @@ using Approvals.Domain;
 
 namespace Approvals.Application.Holds;
 
-/// <summary>The ready requests that a lift would approve, followed by the approvals that it would let start, newest first.</summary>
+/// <summary>The ready requests that a lift would approve, and the approvals that it would let start.</summary>
+/// <param name="Items">People's decisions, and then the automatic ones. In each part, the ready requests come first.</param>
 /// <param name="Total">Includes the requests that do not fit in <paramref name="Items"/>.</param>
 /// <param name="Hotfixes">The approvals that have bypassed the freeze with an exemption or an override.</param>
 public sealed record LiftedRequests(IReadOnlyList<Approval> Items, int Total, IReadOnlyList<Approval> Hotfixes)
@@ -11,5 +12,6 @@ public sealed record LiftedRequests(IReadOnlyList<Approval> Items, int Total, IR
     public const int SearchDepth = 2000;
 
     public static string Boundary { get; } =
-        $"Only the last {SearchDepth} approvals before the freeze are checked. Those that have reported success are not listed.";
+        $"Only the last {SearchDepth} approvals before the freeze are checked, plus the last {SearchDepth} that were not immediate. "
+        + "Actions that have reported success, and tool calls that were approved immediately, are not listed or counted.";
 }

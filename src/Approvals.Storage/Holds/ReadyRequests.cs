@@ -1,8 +1,6 @@
 using System.Data.Common;
 using Approvals.Application.Holds;
 using Approvals.Domain;
-using Approvals.Domain.Reporting;
-using Approvals.Domain.Starting;
 using Approvals.Domain.Timers;
 using Approvals.Storage.Keys;
 using Approvals.Storage.Starting;
@@ -12,43 +10,9 @@ namespace Approvals.Storage.Holds;
 internal sealed class ReadyRequests(SqlDatabase database) : IReadyRequests
 {
     /// <remarks>Reads every ready request, because a request records only one of its holds.</remarks>
-    public Task<LiftedRequests> ReleasedByAsync(Guid freeze, int limit, CancellationToken cancellationToken) => database.SnapshotAsync(
-        async connection =>
-        {
-            var (freezes, now) = await FreezeSql.LoadAsync(connection, cancellationToken);
-            var start = freezes.All.FirstOrDefault(open => open.Id == freeze)?.From ?? now;
-            var items = new List<Approval>();
-            var hotfixes = new List<Approval>();
-            var grouped = new List<Approval>();
-            var total = 0;
-            await foreach (var request in CandidatesAsync(connection, start, cancellationToken))
-            {
-                if (request is Approval.Decided approved && HasBypassed(approved, freeze, start))
-                    hotfixes.Add(request);
-                if (request is Approval.Decided { Result.Outcome: ResultOutcome.Succeeded })
-                    continue;
-                if (!freezes.ReleasesOnLift(freeze, request, now))
-                    continue;
-                if (GroupKey.MayApplyTo(request))
-                    grouped.Add(request);
-                else
-                    Add(request);
-            }
-
-            // The groups can only be read when the connection is free again.
-            var withGroups = await StartGroups.AttachAsync(connection, database.Dialect, grouped, cancellationToken);
-            foreach (var request in withGroups.Where(request => request.Group?.SuccessorOf(request, RunOf(request)) is null))
-                Add(request);
-            return new LiftedRequests(items, total, hotfixes);
-
-            void Add(Approval request)
-            {
-                total++;
-                if (items.Count < limit)
-                    items.Add(request);
-            }
-        },
-        cancellationToken);
+    public Task<LiftedRequests> ReleasedByAsync(
+        Guid freeze, Func<Approval, bool>? filter, int limit, CancellationToken cancellationToken) =>
+        database.SnapshotAsync(connection => FindReleasedAsync(connection, freeze, filter, limit, cancellationToken), cancellationToken);
 
     public Task<IReadOnlyList<Guid>> AllowedByAsync(Guid allowance, CancellationToken cancellationToken) => database.Requests.QueryAsync(
         "SELECT approval_id FROM ready_requests WHERE allowance_id = @allowance ORDER BY approval_id",
@@ -73,8 +37,6 @@ internal sealed class ReadyRequests(SqlDatabase database) : IReadyRequests
         approval.Exemptions.Any(exemption => exemption.Freezes.Contains(freeze))
         || (approval.Decision.Cause == Cause.Override && approval.Decision.At >= start);
 
-    private static string? RunOf(Approval request) => (request as Approval.Decided)?.CollectedBy;
-
     private static Approval? Read(DbDataReader row)
     {
         var approval = StateRow.TryRestore(row.GetGuid(0), row.GetString(1), row.GetString(2));
@@ -83,20 +45,52 @@ internal sealed class ReadyRequests(SqlDatabase database) : IReadyRequests
         return approval is null ? null : RestoreSql.WithRestore(approval, row, 3);
     }
 
-    /// <summary>Approvals since the start have a separate limit, so that other policies cannot displace the earlier ones.</summary>
-    private IAsyncEnumerable<Approval> CandidatesAsync(DbConnection connection, DateTimeOffset start, CancellationToken cancellationToken)
+    private async Task<LiftedRequests> FindReleasedAsync(
+        DbConnection connection, Guid freeze, Func<Approval, bool>? filter, int limit, CancellationToken cancellationToken)
     {
-        var latest = $"r.status = 'approved' ORDER BY r.decided_at DESC, r.id DESC LIMIT {LiftedRequests.SearchDepth}";
-        return FindAsync($"r.id {database.Dialect.InQuery("SELECT approval_id FROM ready_requests")} ORDER BY r.id")
-            .Concat(FindAsync($"r.decided_at > @start AND {latest}"))
-            .Concat(FindAsync($"r.decided_at <= @start AND {latest}"))
-            .OfType<Approval>();
+        var (freezes, now) = await FreezeSql.LoadAsync(connection, cancellationToken);
+        var start = freezes.All.FirstOrDefault(open => open.Id == freeze)?.From ?? now;
+        var list = new LiftList(limit);
+        var hotfixes = new List<Approval>();
+        foreach (var source in CandidateSources())
+        {
+            var sql = $"SELECT r.id, r.request, r.state, {RestoreSql.AfterApproval}, {CollectedDecisions.RunSql} FROM {source}";
+            await foreach (var request in connection.StreamAsync(sql, new { start }, Read, cancellationToken))
+            {
+                if (request is Approval.Decided approved && HasBypassed(approved, freeze, start))
+                    hotfixes.Add(request);
+                if (request is not null && IsListed(request))
+                    list.Add(request);
+            }
+        }
 
-        IAsyncEnumerable<Approval?> FindAsync(string condition) => connection.StreamAsync(
-            $"""
-            SELECT r.id, r.request, r.state, {RestoreSql.AfterApproval}, {CollectedDecisions.RunSql}
-            FROM approval_requests r WHERE {condition}
-            """,
-            new { start }, Read, cancellationToken);
+        // The groups can only be read when the connection is free again.
+        var withGroups = await StartGroups.AttachAsync(connection, database.Dialect, list.Candidates, cancellationToken);
+        var released = withGroups.Where(IsListed).ToList();
+        return new LiftedRequests(list.Choose(released), released.Count + list.Omitted, hotfixes);
+
+        bool IsListed(Approval request) => LiftRules.IsReleased(request, freezes, freeze, now) && (filter is null || filter(request));
+    }
+
+    /// <summary>
+    /// The ready requests, and then the latest approvals. Those that had to wait have their own limit, so that approvals at creation cannot
+    /// displace them. So do those before the start, which the approvals of other policies could displace.
+    /// </summary>
+    private IEnumerable<string> CandidateSources()
+    {
+        const string NewestFirst = "ORDER BY r.decided_at DESC, r.id DESC";
+        var latest = $"r.status = 'approved' {NewestFirst} LIMIT {LiftedRequests.SearchDepth}";
+        var askedIndex = database.Dialect.Either("", "INDEXED BY approval_requests_asked");
+        string[] periods = ["r.decided_at > @start", "r.decided_at <= @start"];
+
+        yield return $"approval_requests r WHERE r.id {database.Dialect.InQuery("SELECT approval_id FROM ready_requests")} ORDER BY r.id";
+        foreach (var period in periods)
+            yield return $"approval_requests r {askedIndex} WHERE {AutomaticSql.WasAsked} AND {period} AND {latest}";
+        // The limit applies first. Otherwise, a database without automatic approvals would read its whole history.
+        foreach (var period in periods)
+        {
+            var approvals = $"SELECT * FROM approval_requests r WHERE {period} AND {latest}";
+            yield return $"({approvals}) r WHERE NOT ({AutomaticSql.WasAsked}) {NewestFirst}";
+        }
     }
 }

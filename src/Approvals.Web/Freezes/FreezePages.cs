@@ -52,7 +52,8 @@ internal static class FreezePages
     {
         if (!Guid.TryParseExact(id, "D", out var freeze))
             return NotFound;
-        return await freezes.PreviewLiftAsync(freeze, context.RequestAborted) is { } preview ? Page.Of<LiftPage>(preview) : NotFound;
+        var preview = await freezes.PreviewLiftAsync(freeze, hotfix: null, context.RequestAborted);
+        return preview is null ? NotFound : Page.Of<LiftPage>(preview);
     }
 
     private static async Task<IResult> Lift(HttpContext context, string id, FreezeService freezes)

@@ -121,6 +121,29 @@ public sealed class FreezeApiTests(RedeemTests.Nodes nodes) : IClassFixture<Rede
     }
 
     [Fact]
+    public async Task Lift_lists_a_deployment_and_not_the_automatic_hook_calls_after_it()
+    {
+        var document = JsonNode.Parse($$"""
+            {
+              "requesters": ["user:{{Ci.Name}}"], "approvers": ["user:ann@company.com"],
+              "autoApprove": { "path": "/toolCall/name", "op": "eq", "value": "Bash" }
+            }
+            """);
+        (await nodes.One.SendAsync(Root, HttpMethod.Put, "/api/policies/" + policy, document)).Expect(200);
+        var deployment = await ApprovedAsync();
+        foreach (var id in (string?[])["call-1", null])
+        {
+            var call = new { hook_event_name = "PreToolUse", tool_name = "Bash", tool_use_id = id, tool_input = new { command = "ls" } };
+            (await nodes.One.PostAsync(Ci, "/api/hooks/claude-code", call)).Expect(200).Text.ShouldContain("Approved: ");
+        }
+
+        var preview = await nodes.One.GetAsync(Root, $"/api/freezes/{await FreezeAsync()}/releases");
+
+        IdsOf(preview).ShouldBe([deployment.Id]);
+        preview.Json.GetProperty("total").GetInt32().ShouldBe(1);
+    }
+
+    [Fact]
     public async Task Frozen_approval_is_superseded_by_the_start_of_a_newer_request_and_not_by_its_creation()
     {
         var body = new { title = "Deploy", policy, concurrency = "production" };

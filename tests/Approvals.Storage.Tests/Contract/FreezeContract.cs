@@ -6,7 +6,10 @@ using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Application.Timers;
 using Approvals.Domain;
+using Approvals.Domain.Conditions;
 using Approvals.Domain.Holds;
+using Approvals.Domain.Json;
+using Approvals.Domain.Requests;
 using Approvals.Domain.Starting;
 using Approvals.Storage.Maintenance;
 using Approvals.Storage.Restores;
@@ -19,6 +22,10 @@ namespace Approvals.Storage.Tests.Contract;
 public abstract class FreezeContract : CommandContract
 {
     private static readonly ApprovalCommand Wake = new ApprovalCommand.RunDueTimers();
+
+    private static readonly ApprovalRequest Automatic = Some.Request() with { AutoApprove = new Condition { Path = "", Op = "exists" } };
+
+    private static readonly ApprovalRequest HookCall = Automatic with { Context = new RawJson("""{"toolCall":{"name":"Bash"}}""") };
 
     protected IFreezeStore Store => Services.GetRequiredService<IFreezeStore>();
 
@@ -84,11 +91,11 @@ public abstract class FreezeContract : CommandContract
         var id = await VotedAsync();
         var second = await Store.FreezeAllAsync();
         (await ReleasableAsync()).ShouldBeEmpty();
-        (await Ready.ReleasedByAsync(first, 10, default)).Total.ShouldBe(0);
+        (await Ready.ReleasedByAsync(first, filter: null, 10, default)).Total.ShouldBe(0);
 
         await Store.LiftAsync(first);
         (await ReleasableAsync()).ShouldBe([id]);
-        (await Ready.ReleasedByAsync(second, 10, default)).Items.ShouldHaveSingleItem().Id.ShouldBe(id);
+        (await Ready.ReleasedByAsync(second, filter: null, 10, default)).Items.ShouldHaveSingleItem().Id.ShouldBe(id);
         (await RunAsync(id, Wake)).ShouldBeOfType<Approval.Pending>();
         (await ReleasableAsync()).ShouldBeEmpty();
 
@@ -96,6 +103,56 @@ public abstract class FreezeContract : CommandContract
         (await ReleasableAsync()).ShouldBe([id]);
         (await RunAsync(id, Wake)).ShouldBeOfType<Approval.Decided>();
         (await Database.CountAsync("ready_requests", id)).ShouldBe(0);
+    }
+
+    [Fact]
+    public async Task Lift_lists_the_decisions_of_people_first_and_no_finished_hook_call()
+    {
+        var deployment = await ApprovedAsync(Some.Request(min: 1) with { Concurrency = "production" });
+        var automatic = await CreateAsync(Automatic);
+        await CreateHookCallsAsync(3);
+        var freeze = await Store.FreezeAllAsync();
+        var heldCall = await CreateAsync(HookCall);
+        var ready = await VotedAsync();
+
+        var all = await Ready.ReleasedByAsync(freeze, filter: null, 10, default);
+        var first = await Ready.ReleasedByAsync(freeze, filter: null, 2, default);
+        var filtered = await Ready.ReleasedByAsync(freeze, request => request.Id == automatic, 1, default);
+
+        all.Items.Select(item => item.Id).ShouldBe([ready, deployment, heldCall, automatic]);
+        first.Items.Select(item => item.Id).ShouldBe([ready, deployment]);
+        filtered.Items.ShouldHaveSingleItem().Id.ShouldBe(automatic);
+        (all.Total, first.Total, filtered.Total).ShouldBe((4, 4, 1));
+    }
+
+    [Fact]
+    public async Task Earlier_approvals_leave_room_for_a_request_that_the_lift_approves_automatically()
+    {
+        for (var count = 0; count < 5; count++)
+            await VotedAsync();
+        var freeze = await Store.FreezeAllAsync();
+        var held = await CreateAsync(Automatic);
+
+        var lifted = await Ready.ReleasedByAsync(freeze, filter: null, 4, default);
+
+        (lifted.Items.Count, lifted.Items[^1].Id, lifted.Total).ShouldBe((4, held, 6));
+    }
+
+    [Fact]
+    [Trait("Tier", "Exhaustive")]
+    public async Task Lift_finds_a_deployment_behind_more_hook_calls_than_it_reads()
+    {
+        await CreateAsync(Automatic);
+        var deployment = await VotedAsync();
+        var approvedAt = await NowAsync();
+        await Eventually.Async(async () => await NowAsync() > approvedAt);
+        await CreateHookCallsAsync(LiftedRequests.SearchDepth);
+        var freeze = await Store.FreezeAllAsync();
+
+        var lifted = await Ready.ReleasedByAsync(freeze, filter: null, 10, default);
+
+        lifted.Items.ShouldHaveSingleItem("the older automatic approval is beyond the search depth").Id.ShouldBe(deployment);
+        lifted.Total.ShouldBe(1);
     }
 
     [Theory]
@@ -230,6 +287,22 @@ public abstract class FreezeContract : CommandContract
     protected async Task<Guid> AskAsync() => (await RunAsync(Guid.CreateVersion7(), Some.Create(Some.Request(min: 1)))).Id;
 
     protected async Task<Guid> VotedAsync() => (await RunAsync(await AskAsync(), Some.Approve(Some.Ann))).Id;
+
+    private async Task<Guid> CreateAsync(ApprovalRequest request) => (await RunAsync(Guid.CreateVersion7(), Some.Create(request))).Id;
+
+    private async Task<Guid> ApprovedAsync(ApprovalRequest request) =>
+        (await RunAsync(await CreateAsync(request), Some.Approve(Some.Ann))).Id;
+
+    private async Task CreateHookCallsAsync(int count)
+    {
+        var loaded = await Journal.LoadAsync([], default);
+        await AppendAllAsync(Enumerable.Range(0, count).Select(_ =>
+        {
+            var id = Guid.CreateVersion7();
+            var result = Decider.Decide(id, null, Some.Create(HookCall), loaded.DatabaseTime, freezes: loaded.Freezes);
+            return JournalEntryFactory.Create(id, null, [result], createKey: null);
+        }));
+    }
 
     private Task<IReadOnlyList<Guid>> ReleasableAsync() => Ready.ReleasableAsync(Shard.All, Guid.Empty, 10, default);
 }

@@ -87,9 +87,10 @@ public abstract class OrderContract : CommandContract
         await RunAsync(started, StartOf("a"));
         var freeze = await Services.GetRequiredService<IFreezeStore>().FreezeAllAsync();
 
-        var lifted = await Services.GetRequiredService<IReadyRequests>().ReleasedByAsync(freeze, 10, default);
+        var lifted = await Services.GetRequiredService<IReadyRequests>().ReleasedByAsync(freeze, filter: null, 10, default);
 
         lifted.Items.Select(item => item.Id).ShouldBe([started, newer], ignoreOrder: true, $"{older} can no longer start");
+        lifted.Total.ShouldBe(2);
     }
 
     [Fact]

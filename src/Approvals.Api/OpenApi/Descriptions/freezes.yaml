@@ -27,7 +27,7 @@ FreezeList:
 ReleaseList:
   description: A preview of the requests that lifting a freeze would release.
   fields:
-    items: Up to 100 requests that would be approved, or whose actions could start.
+    items: Up to 100 requests that would be approved, or whose actions could start. People's decisions come first.
     total: The number of requests that would be released, including requests that do not fit in `items`.
     notices: >-
       One list of messages for each entry in `items`, in the same order. The messages describe related events, such as a newer request.

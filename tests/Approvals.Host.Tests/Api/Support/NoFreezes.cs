@@ -1,5 +1,6 @@
 using Approvals.Application.AdminLog;
 using Approvals.Application.Holds;
+using Approvals.Domain;
 using Approvals.Domain.Holds;
 
 namespace Approvals.Host.Tests.Api.Support;
@@ -13,8 +14,8 @@ internal sealed class NoFreezes : IFreezeStore, IReadyRequests
 
     public Task<bool> LiftAsync(Guid id, AdminCall call, CancellationToken cancellationToken) => Task.FromResult(false);
 
-    public Task<LiftedRequests> ReleasedByAsync(Guid freeze, int limit, CancellationToken cancellationToken) =>
-        throw new NotSupportedException();
+    public Task<LiftedRequests> ReleasedByAsync(
+        Guid freeze, Func<Approval, bool>? filter, int limit, CancellationToken cancellationToken) => throw new NotSupportedException();
 
     public Task<IReadOnlyList<Guid>> AllowedByAsync(Guid allowance, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<Guid>>([]);

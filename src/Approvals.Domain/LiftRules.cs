@@ -1,0 +1,39 @@
+using Approvals.Common.Json;
+using Approvals.Domain.Holds;
+using Approvals.Domain.Reporting;
+using Approvals.Domain.Starting;
+
+namespace Approvals.Domain;
+
+/// <summary>Says which requests an operator must see before lifting a freeze.</summary>
+public static class LiftRules
+{
+    /// <summary>True if the request waits only for this freeze, can still start afterward, and is not known to have finished.</summary>
+    /// <param name="approval">Without its <see cref="Approval.Group"/>, a superseded request counts as released.</param>
+    public static bool IsReleased(Approval approval, FreezeSet freezes, Guid freeze, DateTimeOffset now)
+    {
+        if (!freezes.ReleasesOnLift(freeze, approval, now))
+            return false;
+        if (approval is Approval.Decided decided && HasFinished(decided))
+            return false;
+        var run = (approval as Approval.Decided)?.CollectedBy;
+        return StartRules.JudgeForRun(approval, freezes.Without(freeze), now, run) is not StartVerdict.Stop;
+    }
+
+    /// <summary>True if a policy or an allowance has approved the request, or will approve it when its hold ends.</summary>
+    public static bool IsAutomatic(Approval approval)
+    {
+        if (approval is Approval.Decided decided)
+            return decided.Decision is { Outcome: Outcome.Approved, Cause: Cause.Auto or Cause.Allowance };
+        return approval.Ready?.Grounds.Cause is Cause.Auto or Cause.Allowance;
+    }
+
+    /// <summary>An agent runs a tool as soon as its call is approved. Hooks report no result, and usually no start.</summary>
+    private static bool HasFinished(Approval.Decided approval)
+    {
+        if (approval.Result?.Outcome == ResultOutcome.Succeeded)
+            return true;
+        var wasApprovedAtCreation = IsAutomatic(approval) && approval.Decision.At == approval.CreatedAt;
+        return wasApprovedAtCreation && approval.Request.Context.Parse().Member("toolCall").HasValue();
+    }
+}
