@@ -24,7 +24,15 @@ public sealed class PolicyReplay(IApprovalReader reader, RequestDefaults default
         var started = time.GetTimestamp();
         var after = position.After;
         var pending = new PendingFilter { Policy = name, Sort = PendingSort.Created, Limit = BatchSize, After = after, IsBulk = true };
-        var decided = new HistoryFilter { Policy = name, From = since, Limit = BatchSize, After = after, IsBulk = true };
+        var decided = new HistoryFilter
+        {
+            Policy = name,
+            From = since,
+            IsAutomatic = position.IsAutomatic,
+            Limit = BatchSize,
+            After = after,
+            IsBulk = true,
+        };
         var page = position.IsInPending
             ? await reader.PendingAsync(caller, pending, cancellationToken)
             : await reader.HistoryAsync(caller, decided, cancellationToken);

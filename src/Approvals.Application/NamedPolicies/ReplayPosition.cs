@@ -7,4 +7,7 @@ namespace Approvals.Application.NamedPolicies;
 public sealed record ReplayPosition(bool IsInPending, PageKey? After)
 {
     public static ReplayPosition Start { get; } = new(IsInPending: false, null);
+
+    /// <inheritdoc cref="HistoryFilter.IsAutomatic"/>
+    public bool? IsAutomatic { get; init; }
 }

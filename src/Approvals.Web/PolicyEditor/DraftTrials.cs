@@ -18,14 +18,19 @@ namespace Approvals.Web.PolicyEditor;
 internal sealed class DraftTrials(IApprovalReader reader, CreatePreviewService previews, RequestDefaults defaults)
 {
     private const int MaxOffered = 15;
+    private const int MaxOfferedAutomatic = 5;
 
     /// <summary>Pending and recently decided requests of a policy that the caller may read, newest first.</summary>
+    /// <remarks>Automatic approvals have their own limit, so that they cannot displace the decisions of people.</remarks>
     public async Task<IReadOnlyList<Approval>> PastRequestsAsync(string policy, Caller caller, CancellationToken cancellationToken)
     {
         var filter = new PendingFilter { Policy = policy, Sort = PendingSort.Created, Limit = MaxOffered };
         var pending = await reader.PendingAsync(caller, filter, cancellationToken);
-        var decided = await reader.HistoryAsync(caller, new HistoryFilter { Policy = policy, Limit = MaxOffered }, cancellationToken);
-        var requests = pending.Items.Concat(decided.Items).Where(HasContext).DistinctBy(past => past.Id);
+        var history = new HistoryFilter { Policy = policy, IsAutomatic = false, Limit = MaxOffered };
+        var decided = await reader.HistoryAsync(caller, history, cancellationToken);
+        history = history with { IsAutomatic = true, Limit = MaxOfferedAutomatic };
+        var automatic = await reader.HistoryAsync(caller, history, cancellationToken);
+        var requests = pending.Items.Concat(decided.Items).Concat(automatic.Items).Where(HasContext).DistinctBy(past => past.Id);
         return [.. requests.OrderByDescending(past => past.CreatedAt)];
     }
 

@@ -4,24 +4,47 @@ using Approvals.Domain.Principals;
 
 namespace Approvals.Web.PolicyEditor;
 
-/// <summary>The result of replaying a draft over a policy's most recent requests.</summary>
+/// <summary>
+/// The result of replaying a draft over a sample of a policy's requests. Each kind has its own limit, because a day's automatic approvals
+/// can outnumber a year's decisions by people.
+/// </summary>
+/// <param name="Automatic">The number of compared automatic approvals.</param>
+/// <param name="OtherDecisions">The number of other decided requests that were compared.</param>
+/// <param name="Pending">The number of compared pending requests.</param>
 /// <param name="Differences">The most dangerous first.</param>
 /// <param name="IsComplete">False if the policy has more requests than a page can wait for.</param>
-public sealed record ReplaySummary(int Examined, IReadOnlyList<ReplayDifference> Differences, bool IsComplete)
+public sealed record ReplaySummary(
+    int Automatic, int OtherDecisions, int Pending, IReadOnlyList<ReplayDifference> Differences, bool IsComplete)
 {
-    private const int MaxBatches = 8;
+    public int Examined => Automatic + OtherDecisions + Pending;
 
-    public static async Task<ReplaySummary> RunAsync(PolicyReplay replay, NamedPolicy draft, Caller caller, CancellationToken cancellationToken)
+    public static async Task<ReplaySummary> RunAsync(
+        PolicyReplay replay, NamedPolicy draft, Caller caller, CancellationToken cancellationToken)
     {
-        var (examined, differences) = (0, new List<ReplayDifference>());
-        var position = ReplayPosition.Start;
-        for (var batches = 0; position is not null && batches < MaxBatches; batches++)
-        {
-            var batch = await replay.NextAsync(draft.Name, draft.Document, caller, since: null, position, cancellationToken);
-            (examined, position) = (examined + batch.Examined, batch.Next);
-            differences.AddRange(batch.Differences);
-        }
+        var differences = new List<ReplayDifference>();
+        var isComplete = true;
+        // A request that is decided in the meantime is missed rather than counted twice.
+        var otherDecisions = await SampleAsync(ReplayPosition.Start with { IsAutomatic = false }, maxBatches: 8);
+        var automatic = await SampleAsync(ReplayPosition.Start with { IsAutomatic = true }, maxBatches: 4);
+        var pending = await SampleAsync(new ReplayPosition(IsInPending: true, null), maxBatches: 4);
+        return new ReplaySummary(automatic, otherDecisions, pending, [.. differences.OrderBy(difference => difference.Change)], isComplete);
 
-        return new ReplaySummary(examined, [.. differences.OrderBy(difference => difference.Change)], position is null);
+        async Task<int> SampleAsync(ReplayPosition position, int maxBatches)
+        {
+            var examined = 0;
+            for (var batches = 0; batches < maxBatches; batches++)
+            {
+                var batch = await replay.NextAsync(draft.Name, draft.Document, caller, since: null, position, cancellationToken);
+                examined += batch.Examined;
+                differences.AddRange(batch.Differences);
+                // A position without a page key starts the next list.
+                if (batch.Next?.After is null)
+                    return examined;
+                position = batch.Next;
+            }
+
+            isComplete = false;
+            return examined;
+        }
     }
 }

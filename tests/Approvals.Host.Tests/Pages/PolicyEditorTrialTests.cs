@@ -119,6 +119,27 @@ public sealed class PolicyEditorTrialTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
+    public async Task Rejected_request_is_offered_and_replayed_after_many_automatic_approvals()
+    {
+        const string Members = "'approvers':['user:sue@company.com'],'autoApprove':{'path':'/amount','op':'lt','value':10}";
+        using var editor = await EditorSession.OpenAsync(shared.Site, "try-kinds", Members);
+        using var rita = await shared.Site.SignedInAsync("try-kinds@company.com", "requester");
+        using var sue = await shared.Site.SignedInAsync("sue@company.com", "approver");
+        var created = await rita.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Large", context = new { amount = 40 } });
+        var id = created.Json.GetProperty("id").GetString()!;
+        (await sue.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/reject", new { reason = "Fraud" })).Status.ShouldBe(200);
+        var small = new { title = "Small", context = new { amount = 1 } };
+        for (var count = 0; count < 15; count++)
+            (await rita.CallAsync(HttpMethod.Post, "/api/approvals", small)).Status.ShouldBe(201);
+
+        await editor.ReloadAsync();
+        editor.Page.Text.ShouldContain($"value=\"{id}\"");
+        await editor.ClickAsync("review");
+        editor.Text.ShouldContain("0 of 16 past requests");
+        editor.Text.ShouldNotContain("Only a sample");
+    }
+
+    [Fact]
     public async Task Review_names_only_the_changed_fields_that_the_replay_does_not_fully_simulate()
     {
         using var editor = await EditorSession.OpenAsync(shared.Site, "try-replay", "'approvers':['user:sue']");

@@ -55,6 +55,7 @@ internal sealed class FakeReader(InMemoryGateway world) : IApprovalReader, IRece
         var found = world.Store.All().OfType<Approval.Decided>()
             .Where(approval => Visibility.MayRead(approval, reader))
             .Where(approval => filter.Status is null || ApprovalView.StatusOf(approval) == filter.Status)
+            .Where(approval => filter.IsAutomatic is null || filter.IsAutomatic == IsAutomatic(approval))
             .OrderByDescending(approval => approval.Decision.At).ThenBy(approval => approval.Id);
         return Page(found, filter.After, filter.Limit);
     }
@@ -88,6 +89,9 @@ internal sealed class FakeReader(InMemoryGateway world) : IApprovalReader, IRece
         Task.FromResult<IReadOnlyDictionary<Guid, int>>(world.Store.All().Where(approval => ids.Contains(approval.Id)).ToDictionary(approval => approval.Id, approval => approval.Version));
 
     public Task PingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    private static bool IsAutomatic(Approval.Decided approval) =>
+        approval.Decision is { Outcome: Outcome.Approved, Cause: Cause.Auto or Cause.Allowance };
 
     private static Task<ApprovalList> Page(IEnumerable<Approval> sorted, PageKey? after, int limit, bool hasPriority = false)
     {
