@@ -16,6 +16,7 @@ public sealed class ShellSplitter
     ];
 
     private readonly string text;
+    private readonly bool ignoresHarmlessRedirections;
     private readonly List<SimpleCommand> commands = [];
     private readonly List<string> words = [];
     private readonly Queue<string> hereDocumentEnds = new();
@@ -30,18 +31,28 @@ public sealed class ShellSplitter
     /// <summary>False once the script has anything besides plain words, quotes and separators.</summary>
     private bool isLiteral = true;
 
-    private ShellSplitter(string text) => this.text = text;
+    private ShellSplitter(string text, bool ignoresHarmlessRedirections)
+    {
+        this.text = text;
+        this.ignoresHarmlessRedirections = ignoresHarmlessRedirections;
+    }
 
-    public static IReadOnlyList<SimpleCommand> Split(string text) => Read(text).commands;
+    public static IReadOnlyList<SimpleCommand> Split(string text) => Read(text, ignoresHarmlessRedirections: false).commands;
 
     /// <summary>Splits a script only if the shell would run exactly these calls, and would do nothing else.</summary>
+    /// <param name="ignoresHarmlessRedirections">True accepts the forms of <see cref="HarmlessRedirections"/>.</param>
     /// <returns>Null if the script has a substitution, variable, redirection, assignment, keyword, escape or syntax error.</returns>
-    public static IReadOnlyList<SimpleCommand>? SplitLiteral(string text) =>
-        !text.Any(IsAmbiguous) && Read(text) is { isLiteral: true, expectsCommand: false } splitter ? splitter.commands : null;
-
-    private static ShellSplitter Read(string text)
+    public static IReadOnlyList<SimpleCommand>? SplitLiteral(string text, bool ignoresHarmlessRedirections)
     {
-        var splitter = new ShellSplitter(text);
+        if (text.Any(IsAmbiguous))
+            return null;
+        var splitter = Read(text, ignoresHarmlessRedirections);
+        return splitter.isLiteral && !splitter.expectsCommand ? splitter.commands : null;
+    }
+
+    private static ShellSplitter Read(string text, bool ignoresHarmlessRedirections)
+    {
+        var splitter = new ShellSplitter(text, ignoresHarmlessRedirections);
         while (splitter.position < text.Length)
             splitter.ReadToken();
         splitter.EndCommand();
@@ -54,7 +65,7 @@ public sealed class ShellSplitter
 
     private void ReadToken()
     {
-        if (Take(" ") || Take("\t") || Take("\r"))
+        if (Take(" ") || Take("\t") || Take("\r") || SkipHarmlessRedirection())
             return;
         if (Take("\\\n"))
             isLiteral = false;
@@ -64,6 +75,20 @@ public sealed class ShellSplitter
             isLiteral = false;
         else if (!ReadSeparator())
             ReadArgument();
+    }
+
+    private bool SkipHarmlessRedirection()
+    {
+        // For a redirection without a command, zsh runs the program that NULLCMD names.
+        if (!ignoresHarmlessRedirections || words.Count == 0)
+            return false;
+        // Without a blank, the previous word could name a file descriptor.
+        // Even with a blank, zsh assigns a file descriptor to the variable in "pwd {PATH} >/dev/null".
+        if (text[position - 1] is not (' ' or '\t') || words[^1].EndsWith('}'))
+            return false;
+        var length = HarmlessRedirections.LengthAtStartOf(text.AsSpan(position));
+        position += length;
+        return length > 0;
     }
 
     private bool ReadRedirection()

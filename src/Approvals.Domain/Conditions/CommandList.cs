@@ -26,7 +26,7 @@ internal sealed class CommandList
     /// <returns>The words of each command; null if the value has no command, or if it is not certain what would run.</returns>
     public static IReadOnlyList<string[]>? CommandsIn(JsonElement value) => value.ValueKind switch
     {
-        JsonValueKind.String when ShellSplitter.SplitLiteral(value.GetString()!) is { Count: > 0 } commands =>
+        JsonValueKind.String when ShellSplitter.SplitLiteral(value.GetString()!, ignoresHarmlessRedirections: true) is [_, ..] commands =>
             [.. commands.Select(command => command.Words)],
         JsonValueKind.Array when value.GetArrayLength() > 0 && value.EnumerateArray().All(word => word.ValueKind == JsonValueKind.String) =>
             [[.. value.EnumerateArray().Select(word => word.GetString()!)]],
@@ -59,6 +59,12 @@ internal sealed class CommandList
         _ => null,
     };
 
-    private static string[]? WordsOf(JsonElement entry) =>
-        entry.ValueKind == JsonValueKind.String && CommandsIn(entry) is [[not "", ..] words] ? words : null;
+    /// <summary>An entry has no redirection, because it would seem to require one, and version 0.5.0 would skip the entry.</summary>
+    private static string[]? WordsOf(JsonElement entry)
+    {
+        if (entry.ValueKind != JsonValueKind.String)
+            return null;
+        var commands = ShellSplitter.SplitLiteral(entry.GetString()!, ignoresHarmlessRedirections: false);
+        return commands is [{ Words: [not "", ..] words }] ? words : null;
+    }
 }

@@ -41,6 +41,12 @@ public sealed class RealShellTests(ITestOutputHelper output) : IDisposable
     private static readonly string[] Words =
         ["a", "-f", "evil", "'a; evil'", "\"a | evil\"", "'$(evil)'", "'> f'", "\"it's\"", "'\"'", "a#b", "*", "{a,b}", "'a\nevil'"];
 
+    private static readonly string[] Redirections =
+    [
+        "2>&1", "2>/dev/null", "2> /dev/null", ">/dev/null", "> /dev/null", "1>/dev/null", ">>/dev/null", "2>> /dev/null", "&>/dev/null",
+        "&> /dev/null", "&>/dev/null evil", "2>&1 >f", ">&1f",
+    ];
+
     private static readonly string[] Traps =
     [
         "'", "\"", "\\", "\\\n", "\\'", "\\\"", "#", " #", "\n", "\r", "\t", ";", "&", "|", "|&", ";;", "(", ")", "{ ", "; }", "!", "=",
@@ -62,6 +68,7 @@ public sealed class RealShellTests(ITestOutputHelper output) : IDisposable
 
         output.WriteLine($"{accepted.Count} of {lines.Count} lines were accepted.");
         accepted.Count.ShouldBeGreaterThan(lines.Count / 20);
+        accepted.Count(line => line.Contains("/dev/null", StringComparison.Ordinal)).ShouldBeGreaterThan(lines.Count / 200);
         // A shell's time limit detects a hang, so its work must not grow with the number of rounds.
         foreach (var batch in accepted.Chunk(500))
             (await MisbehavingAsync([.. batch])).ShouldBeEmpty();
@@ -70,19 +77,26 @@ public sealed class RealShellTests(ITestOutputHelper output) : IDisposable
     [Fact]
     public async Task Check_detects_unlisted_programs_and_written_files()
     {
-        List<string> lines = ["good $(evil)", "good & evil", "tool x", "good >f", "missing"];
+        List<string> lines = ["good $(evil)", "good & evil", "tool x", "good >f", "missing", "good &>/dev/null evil", "good 2>&1 >f"];
 
         (await MisbehavingAsync([.. lines, "good; tool show"])).ShouldBe(lines);
     }
 
     private static string Generate(Random random)
     {
-        var commands = Enumerable.Range(0, random.Next(1, 4))
-            .Select(_ => string.Join(' ', random.GetItems(Words, random.Next(3)).Prepend(Pick(Programs))));
+        var commands = Enumerable.Range(0, random.Next(1, 4)).Select(_ => Command());
         var line = commands.Aggregate((left, right) => left + Pick(Separators) + right);
         for (var traps = random.Next(3); traps > 0; traps--)
             line = line.Insert(random.Next(line.Length + 1), Pick(Traps));
         return line;
+
+        string Command()
+        {
+            List<string> words = [Pick(Programs), .. random.GetItems(Words, random.Next(3))];
+            for (var redirections = random.Next(-2, 3); redirections > 0; redirections--)
+                words.Insert(random.Next(2) == 0 ? words.Count : random.Next(words.Count + 1), Pick(Redirections));
+            return string.Join(' ', words);
+        }
 
         string Pick(string[] choices) => choices[random.Next(choices.Length)];
     }
