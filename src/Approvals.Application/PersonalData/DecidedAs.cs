@@ -11,4 +11,7 @@ public enum DecidedAs
     /// <summary>Rejected because the deadline passed.</summary>
     TimedOut,
     Cancelled,
+
+    /// <summary>Approved by an auto-approval rule or an allowance.</summary>
+    Automatic,
 }

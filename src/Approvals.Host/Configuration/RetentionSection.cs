@@ -9,17 +9,25 @@ internal static class RetentionSection
     public static RetentionOptions Read(SectionReader section)
     {
         if (section.Text(nameof(RetentionOptions.Approvals)) is not null)
-            section.AddError(nameof(RetentionOptions.Approvals), "is a section and cannot have a value. Set Approved, Rejected, TimedOut or Cancelled inside it");
+        {
+            section.AddError(
+                nameof(RetentionOptions.Approvals),
+                "is a section and cannot have a value. Set Approved, Automatic, Rejected, TimedOut or Cancelled inside it");
+        }
+
         var approvals = section.Section(nameof(RetentionOptions.Approvals));
         var minimum = AgeOf(section, nameof(RetentionOptions.Minimum), TimeSpan.Zero) ?? TimeSpan.Zero;
-        return new()
+        var ages = Enum.GetValues<DecidedAs>().ToDictionary(ending => ending, ending => AgeOf(approvals, ending.ToString(), minimum));
+        // A period of 0 also counts, because it keeps automatic approvals indefinitely.
+        var hasAutomaticPeriod = ages[DecidedAs.Automatic] is not null;
+        var rules = new List<ApprovalRetentionRule>();
+        foreach (var (ending, age) in ages)
         {
-            Minimum = minimum,
-            Approvals = [.. from ending in Enum.GetValues<DecidedAs>()
-                let age = AgeOf(approvals, ending.ToString(), minimum)
-                where age > TimeSpan.Zero
-                select new ApprovalRetentionRule(ending, age.Value)],
-        };
+            if (age > TimeSpan.Zero)
+                rules.Add(new(ending, age.Value) { ExcludesAutomatic = ending == DecidedAs.Approved && hasAutomaticPeriod });
+        }
+
+        return new() { Minimum = minimum, Approvals = rules };
     }
 
     /// <summary>Because an erasure cannot be undone, an age that can only be a mistake stops the start.</summary>

@@ -231,6 +231,10 @@ public static class SettingCatalog
                 "How long the token for a [redeemed approval](../integrate/redeem.md) is valid, from `1s` to `5m`.", "5m"),
             new("Retention:Minimum", "The legal hold: how long after its decision a request cannot be erased, from `1d` to `36525d`."),
             new("Retention:Approvals:Approved", "How long after the decision the content of approved requests is kept, from `1d` to `36525d`. If unset or `0`, it is kept indefinitely."),
+            new(
+                "Retention:Approvals:Automatic",
+                "The retention period for requests that an auto-approval rule or an allowance approved. "
+                + "If unset, `Retention:Approvals:Approved` applies. If `0`, their content is kept indefinitely."),
             new("Retention:Approvals:Rejected", "The retention period for requests that were rejected other than by a timeout."),
             new("Retention:Approvals:TimedOut", "The retention period for requests that were rejected by a timeout."),
             new("Retention:Approvals:Cancelled", "The retention period for cancelled requests."),

@@ -1,3 +1,4 @@
+using Approvals.Application.PersonalData;
 using Approvals.Common.Text;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -112,6 +113,26 @@ public sealed class SettingsTests
     [InlineData("99999999999999999999999999999999s")]
     [InlineData("100000d")]
     public void Invalid_duration_is_refused(string text) => Duration.TryParse(text, out _).ShouldBeFalse();
+
+    [Fact]
+    public void Retention_period_of_automatic_approvals_replaces_that_of_approved_requests()
+    {
+        var approved = new ApprovalRetentionRule(DecidedAs.Approved, TimeSpan.FromDays(365));
+        var others = approved with { ExcludesAutomatic = true };
+        var automatic = new ApprovalRetentionRule(DecidedAs.Automatic, TimeSpan.FromDays(7));
+
+        RulesWith("").ShouldBe([approved]);
+        RulesWith("0").ShouldBe([others]);
+        RulesWith("7d").ShouldBe([others, automatic]);
+
+        static IReadOnlyList<ApprovalRetentionRule> RulesWith(string period) =>
+            Settings.Read(("Retention:Approvals:Approved", "365d"), ("Retention:Approvals:Automatic", period)).Retention.Approvals;
+    }
+
+    [Fact]
+    public void Retention_period_of_automatic_approvals_cannot_be_below_the_legal_hold() =>
+        Settings.Faults(("Retention:Minimum", "30d"), ("Retention:Approvals:Automatic", "7d"))
+            .ShouldHaveSingleItem().ShouldContain("Retention:Minimum");
 
     [Fact]
     public void Texts_and_messages_may_be_kept_for_a_hundred_years()

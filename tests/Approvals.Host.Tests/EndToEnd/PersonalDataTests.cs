@@ -191,6 +191,31 @@ public abstract class PersonalDataTests(SharedServices services)
         (await approved.Get(Root)).String("title").ShouldBe("Deploy");
     }
 
+    [Fact]
+    public async Task Automatic_approval_is_erased_after_its_own_period_and_keeps_its_readers()
+    {
+        var voted = await AskAsync(Bob);
+        (await voted.Approve(Bob)).Expect(200);
+        var automatic = await service.CreateAsync(Ci, new
+        {
+            title = "List files",
+            approvers = new[] { "user:" + Bob.Name },
+            context = new { command = "ls" },
+            autoApprove = new { path = "/command", op = "eq", value = "ls" },
+        });
+        var rules = new RetentionOptions { Approvals = [new ApprovalRetentionRule(DecidedAs.Automatic, TimeSpan.FromMilliseconds(1))] };
+        var nodes = new[] { services.One, services.Two }
+            .Select(node => ActivatorUtilities.CreateInstance<ApprovalRetention>(node.Services, rules)).ToList();
+
+        await Eventually.Async(async () =>
+        {
+            await Task.WhenAll(nodes.Select(node => node.EraseAsync(default)));
+            return (await automatic.Get(Bob)).String("title") == "(erased)";
+        });
+
+        (await voted.Get(Bob)).String("title").ShouldBe("Deploy");
+    }
+
     private Task<Approval> AskAsync(User approver) => service.CreateAsync(Ci, new { title = "Deploy", approvers = new[] { "user:" + approver.Name } });
 
     private Task<Reply> EraseAsync(User person, string reason = "Asked to be forgotten") => service.PostAsync(Root, $"/api/people/{person.Name}/erase", new { reason });

@@ -78,6 +78,7 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
             INSERT INTO admin_requests VALUES ('0199aaaa-0001-7000-8000-000000000002', 'd', NULL, 1, NULL, 1, 'Outdated');
             INSERT INTO watched_proposals VALUES ('0199aaaa-0001-7000-8000-000000000002');
             INSERT INTO held_erasures VALUES ('0199aaaa-0001-7000-8000-000000000002', 'user:ann', 'Asked');
+            INSERT INTO retention_progress VALUES ('Automatic', 32, '0199aaaa-0001-7000-8000-000000000002');
             INSERT INTO secret_settings VALUES ('auth:scim:token', 's', 'f', 2);
             INSERT INTO sign_in_attempts VALUES ('d', 2, 17);
             INSERT INTO completed_setup VALUES ('first-operator');
