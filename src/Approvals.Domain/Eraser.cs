@@ -1,5 +1,7 @@
+using Approvals.Domain.Conditions;
 using Approvals.Domain.Json;
 using Approvals.Domain.PersonalData;
+using Approvals.Domain.Requests;
 
 namespace Approvals.Domain;
 
@@ -61,6 +63,24 @@ public static class Eraser
             };
         }
 
+        if (bare is Approval.Decided { Decision: { Outcome: Outcome.Approved, Cause: Cause.Auto or Cause.Allowance } })
+            bare = bare with { Request = WithoutCopiedConditions(bare.Request) };
         return erased.Person is { } person ? PersonEraser.Erase(bare, person) : bare;
+    }
+
+    /// <summary>
+    /// Frees the space that each automatic approval takes for a copy of its named policy's conditions. The policy's history keeps them.
+    /// </summary>
+    private static ApprovalRequest WithoutCopiedConditions(ApprovalRequest request)
+    {
+        // The claims that the conditions read are part of the idempotency keys of a workload's other jobs.
+        if (request.Policy is null || request.UsesClaims)
+            return request;
+        return request with
+        {
+            AutoApprove = null,
+            AutoReject = request.AutoReject?.Select(rule => rule with { When = new Condition() }).ToList(),
+            Routing = request.Routing?.WithoutConditions(),
+        };
     }
 }

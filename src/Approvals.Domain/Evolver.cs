@@ -93,8 +93,15 @@ public static class Evolver
             Version = recorded.Version,
             UpdatedAt = recorded.At,
             Keys = recorded.Key is { } key ? [.. next.Keys, key] : next.Keys,
-            RecentCommands = RecentCommand.After(next.RecentCommands, recorded.CommandId, recorded.At),
+            RecentCommands = RecentCommand.After(next.RecentCommands, CommandToRemember(recorded), recorded.At),
         };
+    }
+
+    /// <summary>A repeated erasure by retention changes nothing, and no later event would remove its ID from the stored state.</summary>
+    private static Guid CommandToRemember(RecordedEvent recorded)
+    {
+        var isRetention = recorded.Event is ApprovalEvent.Erased && recorded.Actor == ServerNames.Retention;
+        return isRetention ? Guid.Empty : recorded.CommandId;
     }
 
     private static Approval Known(Approval? approval) =>

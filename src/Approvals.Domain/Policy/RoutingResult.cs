@@ -31,4 +31,11 @@ public sealed record RoutingResult(IReadOnlyList<StageCondition> Stages, IReadOn
         AutoReject = [.. AutoReject.Select(result => result with { Findings = [] })],
         Rules = Rules?.Select(rule => rule with { Result = rule.Result with { Findings = [] } }).ToList(),
     };
+
+    /// <summary>Only explanations of recorded values read the conditions. They become empty, because older versions require them.</summary>
+    internal RoutingResult WithoutConditions() => this with
+    {
+        Stages = [.. Stages.Select(stage => stage with { When = new Condition() })],
+        Rules = Rules?.Select(rule => rule with { When = new Condition() }).ToList(),
+    };
 }

@@ -61,6 +61,15 @@ public sealed class RecentCommandTests
     }
 
     [Fact]
+    public void Erasure_by_retention_keeps_no_command_id_and_has_one_effect()
+    {
+        var erase = Erase(new Caller(ServerNames.Retention, [], Roles.Operator));
+
+        Given(Requested(), Approved(Ann)).When(erase, First).ThenState(approval => approval.RecentCommands.ShouldBeEmpty())
+            .When(erase, First).ThenUnchanged();
+    }
+
+    [Fact]
     public void Command_ids_are_kept_for_ten_seconds_by_the_time_of_newer_events()
     {
         var scenario = Given(Requested(quorum: 3)).When(Approve(Ann), First).After(TimeSpan.FromMilliseconds(1)).When(Comment(Ann), Second);

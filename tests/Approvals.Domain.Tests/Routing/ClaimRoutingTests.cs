@@ -66,6 +66,10 @@ public sealed class ClaimRoutingTests
         StageRoutingView.Of(erased.Request)!.Single().Explanation.ShouldBe("Security approval is required.");
     }
 
+    [Fact]
+    public void Erased_automatic_approval_keeps_the_claims_that_idempotency_keys_depend_on() =>
+        Given(Requested(Admit(Approves, "main")), Done(Erase(Some.Operator))).Decision().Request.UsesClaims.ShouldBeTrue();
+
     [Theory]
     [InlineData(Approves, "main", ReplayChange.ApprovesRejected)]
     [InlineData(Approves, null, null)]

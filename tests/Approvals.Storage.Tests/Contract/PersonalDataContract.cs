@@ -43,6 +43,7 @@ public abstract class PersonalDataContract : JournalContract
 
     [Theory]
     [InlineData(DecidedAs.Approved, "approved", "votes")]
+    [InlineData(DecidedAs.Automatic, "approved", "allowance")]
     [InlineData(DecidedAs.Rejected, "rejected", "unreachable")]
     [InlineData(DecidedAs.TimedOut, "rejected", "timeout")]
     [InlineData(DecidedAs.Cancelled, "cancelled", "cancel")]
@@ -65,6 +66,47 @@ public abstract class PersonalDataContract : JournalContract
         (await Expired.FindAsync(rule, null, default)).Ids.ShouldBe([old.Id], "a node ended before it erased the texts of the deliveries");
         await Services.GetRequiredService<IDeliveryLog>().EraseTextsAsync(old.Id, default);
         (await Expired.FindAsync(rule, null, default)).Ids.ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Automatic_approvals_expire_with_the_approved_ones_unless_they_have_their_own_period()
+    {
+        var automatic = await DecidedAsync();
+        var voted = await DecidedAsync();
+        await EndAsync(automatic, "approved", "auto");
+        await EndAsync(voted, "approved", "votes");
+        await EndAsync(await DecidedAsync(), "rejected", "auto");
+        var approved = new ApprovalRetentionRule(DecidedAs.Approved, TimeSpan.FromDays(90));
+
+        (await Expired.FindAsync(approved, null, default)).Ids.ShouldBe([automatic.Id, voted.Id], ignoreOrder: true);
+        (await Expired.FindAsync(approved with { ExcludesAutomatic = true }, null, default)).Ids.ShouldBe([voted.Id]);
+        (await Expired.FindAsync(approved with { Ending = DecidedAs.Automatic }, null, default)).Ids.ShouldBe([automatic.Id]);
+    }
+
+    [Fact]
+    public async Task Retention_progress_applies_only_to_rules_that_cover_the_same_approvals()
+    {
+        var rule = new ApprovalRetentionRule(DecidedAs.Approved, TimeSpan.FromDays(90)) { ExcludesAutomatic = true };
+        var first = new PageKey(DateTimeOffset.UnixEpoch, null, Guid.CreateVersion7());
+        var second = new PageKey(DateTimeOffset.UnixEpoch.AddDays(1), null, Guid.CreateVersion7());
+
+        await Expired.SaveProgressAsync(rule, first, default);
+        await Expired.SaveProgressAsync(rule, second, default);
+
+        (await Expired.LoadProgressAsync(rule with { Age = TimeSpan.FromDays(1) }, default)).ShouldBe(second);
+        (await Expired.LoadProgressAsync(rule with { ExcludesAutomatic = false }, default)).ShouldBeNull();
+        (await Expired.LoadProgressAsync(new(DecidedAs.Automatic, rule.Age), default)).ShouldBeNull();
+    }
+
+    [Fact]
+    public async Task Erased_approval_is_stored_without_default_values_and_is_read_unchanged()
+    {
+        var erased = await NextAsync(await DecidedAsync(), new ApprovalCommand.Erase(Some.Operator, "too old"));
+
+        ShouldBeSame(await LoadAsync(erased.Id), erased);
+        var verbose = await Database.QueryAsync(
+            "SELECT id FROM approval_requests WHERE request LIKE '%description%' OR state LIKE '%remindersSent%'");
+        verbose.ShouldBeEmpty();
     }
 
     [Fact]
