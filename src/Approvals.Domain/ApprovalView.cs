@@ -264,10 +264,10 @@ public sealed record ApprovalView
     public static ApprovalView Of(Approval approval, DateTimeOffset now)
     {
         var request = approval.Request;
-        var progress = QuorumProgress.Of(approval);
         // Version 0.4.0 shared delegated rights, so the votes that approved a request then may count for less today.
-        if (approval is Approval.Decided { Decision: { Outcome: Outcome.Approved, Cause: Cause.Votes } })
-            progress = progress with { Approved = progress.Required };
+        var progress = approval is Approval.Decided { Decision: { Outcome: Outcome.Approved, Cause: Cause.Votes } }
+            ? QuorumProgress.AsComplete(approval)
+            : QuorumProgress.Of(approval);
         return new ApprovalView
         {
             Id = approval.Id,

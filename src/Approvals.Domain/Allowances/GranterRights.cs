@@ -28,7 +28,7 @@ public static class GranterRights
                 .Select(vote => vote.First.By),
         ];
 
-        bool IsComplete(List<Vote> cast, int stage) => QuorumProgress.Of(approval with { Votes = [.. cast], Stage = stage }).IsComplete;
+        bool IsComplete(List<Vote> cast, int stage) => QuorumProgress.IsStageComplete(approval with { Votes = [.. cast], Stage = stage });
     }
 
     private static bool HasLostGroup(Vote cast, Vote current) => cast.Principals.Except(current.Principals).Any();

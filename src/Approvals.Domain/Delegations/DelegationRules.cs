@@ -55,7 +55,7 @@ internal static class DelegationRules
     private static GuardResult RecordRevocation(DecisionContext context, ApprovalCommand.RevokeDelegation command)
     {
         context.Accept(command, command.Caller, Revoked(context.Approval!.OwnDelegationFrom(command.Caller)!));
-        if (QuorumProgress.Of(context.Approval!).IsComplete)
+        if (QuorumProgress.IsStageComplete(context.Approval!))
             PolicyEvaluation.Advance(context);
         return GuardResult.Done;
     }
@@ -152,7 +152,7 @@ internal static class DelegationRules
     {
         var after = Without(approval, ended);
         // The last stage of a ready request must stay complete, like a closed stage.
-        if (approval.Ready is not null && QuorumProgress.Of(approval).IsComplete && !QuorumProgress.Of(after).IsComplete)
+        if (approval.Ready is not null && QuorumProgress.IsStageComplete(approval) && !QuorumProgress.IsStageComplete(after))
             return false;
         // Because whoever joins by an escalation does not count for the stages that closed before, we judge each closed stage with the levels that it had.
         return HasOnlyVotesThatCount(after) && approval.ClosedStageLevels
@@ -164,7 +164,7 @@ internal static class DelegationRules
     private static bool IsComplete(Approval approval, (int Level, int Stage) closed)
     {
         var then = approval with { Stage = closed.Stage, EscalationLevel = closed.Level };
-        return HasOnlyVotesThatCount(then) && QuorumProgress.Of(then).IsComplete;
+        return HasOnlyVotesThatCount(then) && QuorumProgress.IsStageComplete(then);
     }
 
     /// <summary>True if every vote that was cast in the open stage counts there.</summary>

@@ -20,6 +20,7 @@ public
 static class CanonicalJson
 {
     private const double MaxSafe = 1L << 53;
+    private const int ExactDigits = 15;
 
     /// <summary>The canonical form.</summary>
     public static string Write(JsonElement element)
@@ -131,6 +132,10 @@ static class CanonicalJson
 
     private static string NumberOf(string literal)
     {
+        // JSON allows no leading zeros, so an integer that a double holds exactly is already canonical.
+        if (literal.Length <= ExactDigits && !literal.AsSpan().ContainsAnyExceptInRange('0', '9'))
+            return literal;
+
         // JsonElement.DeepEquals throws for such a number, also where its double is 0.
         if (!CanDecompose(literal))
             throw new FormatException("A number has an exponent that does not fit in 32 bits.");

@@ -51,13 +51,14 @@ public sealed partial class DeliveryPlanner(IRecipientDirectory directory)
     public string? ObsoleteReason(string channel, Approval approval, NotificationKind kind, string recipient, string destination, bool asks)
     {
         var reason = NotificationRelevance.ObsoleteReason(approval, kind, recipient, asks);
-        // A message to several recipients at one destination has the name of the first one. It must be sent as long as one of the others is asked for
-        // a vote. A member is asked because the group is.
-        return reason is not null
-            && InboxRow.Of(approval).Any(row => row.Open && NotificationRelevance.IsAsked(approval, row.Principal)
-                && (Reaches(channel, row.Principal, destination) || IsUnvotedMember(approval, row.Principal, recipient)))
-            ? null
-            : reason;
+        if (reason is null || approval is Approval.Decided)
+            return reason;
+
+        // A message to a shared destination names only its first recipient. It is still needed while the request waits for any other
+        // recipient there, or for a group that the recipient belongs to.
+        var isNeeded = InboxRow.Of(approval).Any(row => row.Open && NotificationRelevance.IsAsked(approval, row.Principal)
+            && (Reaches(channel, row.Principal, destination) || IsUnvotedMember(approval, row.Principal, recipient)));
+        return isNeeded ? null : reason;
     }
 
     /// <summary>True while the approval waits for the recipient, by name or as a configured member of a group.</summary>

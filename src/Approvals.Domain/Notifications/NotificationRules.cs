@@ -139,7 +139,7 @@ public static class NotificationRules
         ApprovalEvent.Requested => Voters(after).Concat(NotifiedUsers(after)),
         ApprovalEvent.VoteCast => Overruled(after, recorded).Prepend(after.Request.Requester.Text),
         // Votes from earlier stages can complete a stage as it opens.
-        ApprovalEvent.StageOpened when after.OpenStage.ShareVotes && QuorumProgress.Of(after).IsComplete => [],
+        ApprovalEvent.StageOpened when after.OpenStage.ShareVotes && QuorumProgress.IsStageComplete(after) => [],
         ApprovalEvent.StageOpened => Voters(after).Append(after.Request.Requester.Text),
         ApprovalEvent.Escalated { RemindsOnly: true } => Texts(QuorumProgress.Of(after).WaitingOn).Concat(VotersByRole(after)),
         ApprovalEvent.Escalated escalated => Texts(escalated.To).Concat(NotifiedUsers(after)).Append(after.Request.Requester.Text),

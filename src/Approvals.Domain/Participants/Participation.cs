@@ -64,8 +64,21 @@ public static class Participation
         approval.Votes.FirstOrDefault(vote => caller.Is(vote.By, vote.At, vote.Person));
 
     /// <summary>Every name that the approval uses for somebody who has voted. It may name a person twice, and then the vote counts as both names.</summary>
-    public static HashSet<Principal> VotedNames(this Approval approval) =>
-        [.. approval.Votes.SelectMany(vote => vote.Principals.Where(principal => principal.IsUser).Prepend(vote.By))];
+    public static HashSet<Principal> VotedNames(this Approval approval)
+    {
+        var names = new HashSet<Principal>();
+        foreach (var vote in approval.Votes)
+        {
+            names.Add(vote.By);
+            foreach (var principal in vote.Principals)
+            {
+                if (principal.IsUser)
+                    names.Add(principal);
+            }
+        }
+
+        return names;
+    }
 
     /// <summary>True if the caller has retracted a vote and has not voted again.</summary>
     public static bool HasRetracted(this Approval approval, Caller caller) => approval.RetractedBy.Any(person => caller.Is(person, approval.CreatedAt));

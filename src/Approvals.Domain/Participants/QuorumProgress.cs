@@ -24,7 +24,7 @@ public sealed record QuorumProgress(int Approved, int Required, IReadOnlyList<Pr
         var stage = approval.OpenStage;
         var sets = stage.Sets().Select(rules => new SetProgress(approval, stage, rules)).ToList();
         var nearest = sets.Count == 1 ? sets[0] : sets.MinBy(set => (set.Required - set.Approved, -set.Approved))!;
-        if (approval is not Approval.Pending { Ready: null } || nearest.Approved == nearest.Required)
+        if (approval is not Approval.Pending { Ready: null } || nearest.IsMet)
             return new QuorumProgress(nearest.Approved, nearest.Required, []);
 
         if (sets.Count > 1 && sets.FindAll(set => Reachability.CanMeetAlone(approval, set.Rules)) is { Count: > 0 } possible)
@@ -39,6 +39,21 @@ public sealed record QuorumProgress(int Approved, int Required, IReadOnlyList<Pr
             IsWaitingOnAnyone = missing.Exists(rule => rule.IsAnyone),
             Needs = stage is { AnyOf: null, ShareVotes: false } ? null : sets.ConvertAll(set => set.Needs(approval)),
         };
+    }
+
+    /// <summary>The same as <see cref="IsComplete"/>, without the cost of finding out whose votes are missing.</summary>
+    public static bool IsStageComplete(Approval approval)
+    {
+        var stage = approval.OpenStage;
+        return stage.Sets().Any(rules => new SetProgress(approval, stage, rules).IsMet);
+    }
+
+    /// <summary>The progress of a decided request with every required approval counted as given.</summary>
+    internal static QuorumProgress AsComplete(Approval approval)
+    {
+        var stage = approval.OpenStage;
+        var required = stage.AnyOf is null ? stage.Rules.Sum(rule => rule.Min) : Of(approval).Required;
+        return new QuorumProgress(required, required, []);
     }
 
     /// <summary>Those who have approved in the open stage, and optionally in the earlier ones.</summary>
@@ -97,6 +112,8 @@ public sealed record QuorumProgress(int Approved, int Required, IReadOnlyList<Pr
         public int Approved { get; }
 
         public int Required { get; }
+
+        public bool IsMet => Approved == Required;
 
         /// <summary>A vote for a filled rule helps too, if someone who counts for that rule can then count for another one.</summary>
         public List<Rule> HelpfulRules()

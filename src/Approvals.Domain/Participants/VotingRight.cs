@@ -3,7 +3,7 @@ using Approvals.Domain.Principals;
 namespace Approvals.Domain.Participants;
 
 /// <summary>The principals as which a caller's vote counts in one approval.</summary>
-/// <param name="Own">The named principals that the caller is or belongs to.</param>
+/// <param name="Own">The named principals that the caller is or belongs to, without duplicates.</param>
 /// <param name="Received">The active delegations that lead to the caller.</param>
 public sealed record VotingRight(IReadOnlyList<Principal> Own, IReadOnlyList<Delegation> Received)
 {
@@ -11,7 +11,8 @@ public sealed record VotingRight(IReadOnlyList<Principal> Own, IReadOnlyList<Del
     public static VotingRight None { get; } = new([], []);
 
     /// <summary>The own and the delegated principals.</summary>
-    public IReadOnlyList<Principal> Principals { get; } = [.. Own.Concat(Received.SelectMany(delegation => delegation.Principals)).Distinct()];
+    public IReadOnlyList<Principal> Principals { get; } =
+        Received.Count == 0 ? Own : [.. Own.Concat(Received.SelectMany(delegation => delegation.Principals)).Distinct()];
 
     /// <inheritdoc cref="Eligibility.CountsForOpenRules"/>
     public bool CountsForOpenRules { get; private init; } = true;

@@ -279,7 +279,8 @@ public sealed record ApprovalRequest
         Stages is [{ Rules: [var only] }] ? only.Named() : Stages.SelectMany(stage => stage.Rules).SelectMany(rule => rule.Named());
 
     /// <summary>The principals that the rules and the escalation levels name, with repeats.</summary>
-    public IEnumerable<Principal> Listed() => NamedInRules().Concat(Escalation.SelectMany(level => level.To));
+    public IEnumerable<Principal> Listed() =>
+        Escalation.Count == 0 ? NamedInRules() : NamedInRules().Concat(Escalation.SelectMany(level => level.To));
 
     /// <summary>True if this principal asked, or started what asks, and the request does not allow self-approval.</summary>
     public bool KeepsFromDeciding(Principal principal) => KeepsFromDeciding(principal.Text);

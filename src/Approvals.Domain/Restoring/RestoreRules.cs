@@ -84,7 +84,7 @@ public static class RestoreRules
         var restored = context.Pending;
         if (restored.Ready is null || later.Approval.ReadyAt == restored.ReadyAt || later.Approval.UpdatedAt < restored.ReadyAt)
             return true;
-        if (QuorumProgress.Of(restored).IsComplete)
+        if (QuorumProgress.IsStageComplete(restored))
             return false;
         HoldRules.Reopen(context);
         return true;

@@ -22,7 +22,7 @@ internal static class PolicyEvaluation
         }
 
         // A ready request accepts only rejections. One is enough to stop silence, a rule or an allowance from replacing the votes.
-        if (approval.Ready is not null && !QuorumProgress.Of(approval).IsComplete)
+        if (approval.Ready is not null && !QuorumProgress.IsStageComplete(approval))
             HoldRules.Reopen(context);
         Advance(context);
     }
@@ -32,7 +32,7 @@ internal static class PolicyEvaluation
     {
         while (context.Approval is Approval.Pending { Ready: null } pending)
         {
-            if (QuorumProgress.Of(pending).IsComplete)
+            if (QuorumProgress.IsStageComplete(pending))
                 CompleteStage(context);
             else if (Reachability.IsReachable(pending))
                 return;

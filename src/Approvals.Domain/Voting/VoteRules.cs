@@ -55,7 +55,7 @@ internal static class VoteRules
 
         HoldRules.Reopen(context);
         // The remaining votes may be enough, and then become the new grounds.
-        if (QuorumProgress.Of(context.Pending).IsComplete)
+        if (QuorumProgress.IsStageComplete(context.Pending))
             PolicyEvaluation.Advance(context);
         return GuardResult.Done;
     }

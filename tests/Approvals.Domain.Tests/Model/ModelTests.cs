@@ -53,6 +53,7 @@ public sealed class ModelTests
                 (expected, model.Status, model.Cause, model.Stage, model.Level, model.Version, model.Revision, model.Approved,
                     model.Deadline is { } ms ? Start.AddMilliseconds(ms) : null), move.ToString());
             ShouldCountNobodyTwice(approval);
+            QuorumProgress.IsStageComplete(approval).ShouldBe(QuorumProgress.Of(approval).IsComplete, move.ToString());
             ShouldNameOnlyApproversWhoAgreed(approval, model);
         }
 

@@ -19,6 +19,20 @@ public sealed class AlternativeQuorumTests
     }
 
     [Fact]
+    public void View_of_an_approved_request_shows_the_alternative_that_was_met()
+    {
+        var request = Request(stages: [Either(OneOf(Security), TwoOf(Legal))]);
+        var scenario = Given(Requested(request), Approved(Ann.In(Legal)));
+        QuorumProgress.IsStageComplete(scenario.Open()).ShouldBeFalse();
+
+        var approved = scenario.When(Approved(Bob.In(Legal))).Decision();
+
+        QuorumProgress.IsStageComplete(approved).ShouldBeTrue();
+        var progress = ApprovalView.Of(approved, approved.UpdatedAt).Progress;
+        (progress.Approved, progress.Required, progress.WaitingOn.Count).ShouldBe((2, 2, 0));
+    }
+
+    [Fact]
     public void Alternative_that_cannot_be_met_is_no_longer_awaited()
     {
         var request = Request(stages: [Either(TwoOf(Ann.Self, Bob.Self), new Rule([Legal], 3))], rejections: 2);
