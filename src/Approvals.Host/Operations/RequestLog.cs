@@ -58,6 +58,8 @@ public static class RequestLog
 
     public static LogEventLevel LevelOf(HttpContext context, TimeSpan took, LoggingOptions options) => context.Response.StatusCode switch
     {
+        // The usual case comes first, because the other checks search the request's features and headers.
+        < 400 when took <= options.SlowRequest => LogEventLevel.Debug,
         _ when context.Features.Get<WarmUpMark>() is not null => LogEventLevel.Debug,
         // A failed health check is a correct answer. Its cause is logged where it happens.
         _ when context.Request.Path.StartsWithSegments("/health", StringComparison.OrdinalIgnoreCase) => LogEventLevel.Debug,

@@ -1,5 +1,7 @@
 using Approvals.Http.Errors;
+using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
+using Microsoft.AspNetCore.Authorization.Infrastructure;
 using Microsoft.AspNetCore.Authorization.Policy;
 
 namespace Approvals.Http.Authentication;
@@ -10,14 +12,31 @@ namespace Approvals.Http.Authentication;
 /// </summary>
 public sealed class CallerAuthorization : IAuthorizationMiddlewareResultHandler
 {
+    private static readonly AssertionRequirement CallerRequired = new(asked => HasCaller(asked.Resource));
+
     public static void AddTo(IServiceCollection services)
     {
         services.AddSingleton<IAuthorizationMiddlewareResultHandler, CallerAuthorization>();
         // The framework would create it and its five dependencies for every request, although they have no state.
-        services.AddSingleton<IPolicyEvaluator, PolicyEvaluator>();
-        services.AddAuthorization(options => options.DefaultPolicy = new AuthorizationPolicyBuilder().RequireAssertion(asked => asked.Resource is HttpContext context && context.GetCaller() is not null).Build());
+        services.AddSingleton<IPolicyEvaluator, CallerEvaluator>();
+        services.AddAuthorization(options => options.DefaultPolicy = new AuthorizationPolicy([CallerRequired], []));
     }
 
     public Task HandleAsync(RequestDelegate next, HttpContext context, AuthorizationPolicy policy, PolicyAuthorizationResult authorizeResult) =>
         authorizeResult.Succeeded ? next(context) : (context.GetEndpoint()?.Metadata.GetMetadata<UnauthenticatedResponse>()?.Response ?? Problems.Unauthenticated).ExecuteAsync(context);
+
+    private static bool HasCaller(object? resource) => resource is HttpContext context && context.GetCaller() is not null;
+
+    /// <summary>Accepts a caller without the cost of the framework's handlers, which decide all other cases.</summary>
+    private sealed class CallerEvaluator(IAuthorizationService authorization) : PolicyEvaluator(authorization)
+    {
+        private static readonly Task<PolicyAuthorizationResult> Accepted = Task.FromResult(PolicyAuthorizationResult.Success());
+
+        public override Task<PolicyAuthorizationResult> AuthorizeAsync(
+            AuthorizationPolicy policy, AuthenticateResult authenticationResult, HttpContext context, object? resource)
+        {
+            var needsOnlyCaller = policy.Requirements is [var only] && ReferenceEquals(only, CallerRequired);
+            return needsOnlyCaller && HasCaller(resource) ? Accepted : base.AuthorizeAsync(policy, authenticationResult, context, resource);
+        }
+    }
 }
