@@ -43,6 +43,7 @@ try
     var builder = ServerBuilder.Create(arguments);
     using var demo = arguments.IsDemo ? new DemoMode(builder.Configuration) : null;
     var settings = SettingsOf(builder);
+    JsonPreload.Start(hasCluster: settings.Nodes is not null);
     builder.AddStructuredLogging(settings.Logging);
     builder.AddOperations(settings);
     // The demo's database is temporary.
