@@ -3,7 +3,7 @@ namespace Approvals.Channels.Deliveries;
 /// <summary>The section <c>Channels:Delivery</c>: the limits of one node.</summary>
 public sealed record DeliveryOptions
 {
-    /// <summary>The longest time between two polls of the database. Events that are committed on this node are handled at once.</summary>
+    /// <summary>The time between two polls, unless <see cref="PollPace"/> doubles it. Local events are handled immediately.</summary>
     public TimeSpan PollInterval { get; init; } = TimeSpan.FromMilliseconds(500);
 
     /// <summary>The longest duration of one attempt.</summary>

@@ -35,6 +35,7 @@ internal sealed class Dispatcher : BackgroundService
     private readonly PoolServices services;
     private readonly ReadyQueue ready = new();
     private readonly AdaptiveDelay delay;
+    private readonly PollPace pace;
 
     /// <summary>
     /// All known channels. One that is not configured has a pool too, which fails the deliveries that an earlier configuration left.
@@ -52,6 +53,7 @@ internal sealed class Dispatcher : BackgroundService
         (queue, metrics, options, shards, time) = (services.Queue, services.Metrics, services.Options, services.Shards, services.Time);
         // While due timers are late, we send fewer notifications, because decisions are more important.
         delay = new AdaptiveDelay(time, () => due.HasBacklog);
+        pace = new PollPace(options.Delivery.PollInterval, time);
         channels = [.. ChannelNames.All.Append(ChannelNames.GitHub).Concat(directory.Channels.Select(channel => channel.Name)).Distinct(StringComparer.Ordinal)];
     }
 
@@ -114,6 +116,7 @@ internal sealed class Dispatcher : BackgroundService
         var isPollDue = UntilPoll == TimeSpan.Zero;
         if (ready.Any)
         {
+            pace.RecordWork();
             var first = ready.First(size);
             var planned = await expander.PlanAsync(WorkQuery.Of(first, size), supervisor, cancellationToken);
             ready.Remove(first.Except(planned.Changed));
@@ -126,9 +129,11 @@ internal sealed class Dispatcher : BackgroundService
         foreach (var channel in due.Channels)
             supervisor.Tell(new ChannelSupervisor.DeliveriesDue(channel));
         var found = due.HasMessages ? await expander.PlanAsync(WorkQuery.Of(shards.Hosted, size), supervisor, cancellationToken) : (Approvals: 0, Changed: []);
+        if (due.Channels.Count > 0 || found.Approvals > 0)
+            pace.RecordWork();
         var isFull = found.Approvals >= size || found.Changed.Count > 0;
         polledAt = isFull ? null : time.GetTimestamp();
-        pollPause = time.Align(options.Delivery.PollInterval, time.GetElapsedTime(started));
+        pollPause = time.Align(pace.Interval, time.GetElapsedTime(started));
         return isFull || ready.Any;
     }
 

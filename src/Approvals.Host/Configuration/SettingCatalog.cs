@@ -197,7 +197,7 @@ public static class SettingCatalog
         ["delivery"] =
         [
             new("Channels:Retry:Schedule", "The backoff schedule: the delay before each retry of a failed delivery.", "5s,30s,2m,10m,1h,6h,24h"),
-            new("Channels:Delivery:PollInterval", "How often each node checks for due deliveries.", "500ms"),
+            new("Channels:Delivery:PollInterval", "Delivery polling interval. Idle nodes may double it.", "500ms"),
             new("Channels:Delivery:SendTimeout", "The timeout for one delivery attempt.", "15s"),
             new("Channels:Delivery:Lease", "How long a node holds a delivery before another node can take it over. Must be at least 1.5 times `SendTimeout`.", "30s"),
             new("Channels:Delivery:Concurrency", "The maximum number of concurrent attempts per channel on each node.", "64"),
