@@ -2,11 +2,12 @@ using System.Runtime.InteropServices;
 using Approvals.Cli;
 using Approvals.Cli.Output;
 using Approvals.Cli.Running;
+using Approvals.Cli.Tls;
 using Approvals.Client.Transport;
 
 _ = ParentProcess.Id;
 Console.SetError(new StandardError(Console.Error));
-var commandLine = new CommandLine(Console.Out, Console.Error, Environment.GetEnvironmentVariable, () => new ConnectionResetHandler(Connections.NewHandler()), Console.In);
+var commandLine = new CommandLine(Console.Out, Console.Error, Environment.GetEnvironmentVariable, NewHandler, Console.In);
 using var stop = new CancellationTokenSource();
 var stopCode = ExitCodes.Interrupted;
 using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Stop);
@@ -20,6 +21,8 @@ var endsBySignal = commandLine.Signals.HasPassedOnInterrupt || (stop.IsCancellat
 if (exitCode == ExitCodes.Interrupted && endsBySignal)
     Signals.ExitWithInterrupt();
 return exitCode;
+
+static ConnectionResetHandler NewHandler() => new(ServerCertificates.Configure(Connections.NewHandler()));
 
 void Stop(PosixSignalContext signal)
 {

@@ -1,4 +1,5 @@
 using System.CommandLine.Parsing;
+using Approvals.Cli.Tls;
 using Approvals.Client.Transport;
 using ModelContextProtocol.Client;
 using ModelContextProtocol.Protocol;
@@ -48,7 +49,9 @@ internal static class OtherServer
     private static async Task<ITransport> ConnectAsync(Uri address, string? token, TextWriter error, CancellationToken cancellationToken)
     {
         // A call may take long, and an approved one goes to this address and to no other.
-        var connections = new SocketsHttpHandler { ConnectTimeout = ConnectTimeout, AllowAutoRedirect = false };
+        var connections = ServerCertificates.NewHandler();
+        connections.ConnectTimeout = ConnectTimeout;
+        connections.AllowAutoRedirect = false;
         var http = new HttpClient(new ConnectionResetHandler(connections)) { Timeout = Timeout.InfiniteTimeSpan };
         var options = new HttpClientTransportOptions
         {
