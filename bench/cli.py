@@ -5,6 +5,8 @@ import contextlib
 import json
 import os
 import pathlib
+import shutil
+import socket
 import statistics
 import subprocess
 import tempfile
@@ -20,7 +22,8 @@ POLICY = {
     "approvers": ["user:ann@example.com"],
     "autoApprove": {"not": {"path": "/ask", "op": "exists"}},
 }
-SYSTEM_CERTIFICATES = pathlib.Path("/etc/ssl/certs/ca-certificates.crt")
+SYSTEM_FOLDER = pathlib.Path("/etc/ssl/certs")
+SYSTEM_BUNDLE = "ca-certificates.crt"
 WARMUP_TURNS = 2
 
 
@@ -43,7 +46,9 @@ class Runner:
             "HOME": str(folder),
             "APPROVALS_URL": url,
             "APPROVALS_TOKEN": key,
-            "SSL_CERT_FILE": str(folder / "trusted.pem"),
+            "SSL_CERT_FILE": str(folder / "certs" / SYSTEM_BUNDLE),
+            "SSL_CERT_DIR": str(folder / "certs"),
+            "GH_TOKEN": "unused",
             "GH_NO_UPDATE_NOTIFIER": "1",
         }
 
@@ -72,11 +77,15 @@ class Runner:
 
 
 def commands(clis: list[str], url: str, key: str) -> list[Command]:
-    create = [
+    curl = [
         "curl", "-sSf", f"{url}/api/approvals", "--oauth2-bearer", key,
         "--json", json.dumps({"title": "git status"})]
+    gh = [
+        "gh", "api", f"{url}/api/approvals", "--raw-field", "title=git status",
+        "--header", f"Authorization: Bearer {key}"]
     found = [
-        Command("curl create", create, '"status":"approved"'),
+        Command("curl create", curl, '"status":"approved"'),
+        Command("gh api create", gh, '"status":"approved"'),
         Command("gh --version", ["gh", "--version"], "gh version")]
     for cli in clis:
         name, path = cli.split("=", 1)
@@ -94,22 +103,57 @@ def measure(runner: Runner, measured: list[Command], turns: int) -> None:
         [runner.cost(command) for command in measured]
         for _ in range(WARMUP_TURNS + turns)][WARMUP_TURNS:]
     curl = statistics.median(turn[0].cpu_ms for turn in samples)
+    gh = statistics.median(turn[1].cpu_ms for turn in samples)
     for command, costs in zip(measured, zip(*samples)):
         cpu: float = statistics.median(cost.cpu_ms for cost in costs)
         wall: float = statistics.median(cost.wall_ms for cost in costs)
-        print(f"{command.name:32} CPU {cpu:6.1f} ms ({cpu / curl:5.2f} x curl)"
+        print(f"{command.name:32} CPU {cpu:6.1f} ms"
+              f" ({cpu / curl:5.2f} x curl, {cpu / gh:5.2f} x gh api)"
               f"  wall {wall:6.1f} ms  {runner.peak_mib(command):4.0f} MiB")
 
 
-def configure_listeners(folder: pathlib.Path) -> list[str]:
-    """Trusts the system's certificates too, because loading them is slow."""
-    certificate, key = folder / "server.pem", folder / "server.key"
+def require_loopback_only() -> None:
+    """Keeps gh from contacting GitHub."""
+    if [name for _, name in socket.if_nameindex()] != ["lo"]:
+        raise SystemExit("Run this benchmark with 'unshare --net'.")
+    subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+
+
+def new_certificate(path: pathlib.Path, *options: str | pathlib.Path) -> None:
     subprocess.run(
         ["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes",
-         "-subj", "/CN=bench", "-addext", "subjectAltName=IP:127.0.0.1",
-         "-out", certificate, "-keyout", key], check=True, capture_output=True)
-    (folder / "trusted.pem").write_text(
-        SYSTEM_CERTIFICATES.read_text() + certificate.read_text())
+         "-subj", f"/CN=bench {path.stem}", "-out", path,
+         "-keyout", path.with_suffix(".key"), *options],
+        check=True, capture_output=True)
+
+
+def install_authority(authority: pathlib.Path, store: pathlib.Path) -> None:
+    """Adds a CA to a copy of the system's store, as Debian would.
+
+    The bundle stays inside the folder. Anywhere else, clients would read
+    both it and the folder's bundle.
+    """
+    shutil.copytree(SYSTEM_FOLDER, store, symlinks=True)
+    shutil.copy(authority, store)
+    name_hash = subprocess.check_output(
+        ["openssl", "x509", "-hash", "-noout", "-in", authority], text=True)
+    (store / f"{name_hash.strip()}.0").symlink_to(authority.name)
+    bundle = store / SYSTEM_BUNDLE
+    text = (SYSTEM_FOLDER / SYSTEM_BUNDLE).read_text() + authority.read_text()
+    # The copy can be a link to the system's file.
+    bundle.unlink()
+    bundle.write_text(text)
+
+
+def configure_listeners(folder: pathlib.Path) -> list[str]:
+    authority, certificate = folder / "authority.pem", folder / "server.pem"
+    new_certificate(authority)
+    new_certificate(
+        certificate, "-CA", authority, "-CAkey", folder / "authority.key",
+        "-addext", "basicConstraints=CA:FALSE",
+        "-addext", "subjectAltName=IP:127.0.0.1")
+    install_authority(authority, folder / "certs")
+    key = folder / "server.key"
     os.environ["Kestrel__Certificates__Default__Path"] = str(certificate)
     os.environ["Kestrel__Certificates__Default__KeyPath"] = str(key)
     return [
@@ -133,6 +177,7 @@ def main() -> None:
     parser.add_argument("clis", nargs="+", metavar="NAME=CLI")
     parser.add_argument("--turns", type=int, default=11)
     options = parser.parse_args()
+    require_loopback_only()
     with contextlib.ExitStack() as cleanup:
         folder = pathlib.Path(
             cleanup.enter_context(tempfile.TemporaryDirectory())).resolve()
