@@ -240,6 +240,7 @@ internal static class QueryValues
         "cancelled" => Number(200, 599, 410),
         "mine" or "own" or "all" or "unread" or "dryRun" or "untilCollected" or "warnings" =>
             new OpenApiSchema { Type = JsonSchemaType.Boolean, Default = JsonValue.Create(false) },
+        "automatic" => new OpenApiSchema { Type = JsonSchemaType.Boolean },
         "from" or "to" or "createdFrom" or "createdTo" => new OpenApiSchema { Type = JsonSchemaType.String, Format = "date-time" },
         "since" => new OpenApiSchema { Type = JsonSchemaType.Integer, Format = "int64", Minimum = "0" },
         _ => Text,

@@ -23,6 +23,7 @@ public sealed record HistoryQuery(HistoryFilter Filter, byte[] Digest)
             IsOwn = query.Flag("own"),
             Policy = query.Text("policy"),
             Cause = query.Word("cause", Causes, null),
+            IsAutomatic = query.OptionalFlag("automatic"),
             CreatedFrom = query.Time("createdFrom"),
             CreatedTo = query.Time("createdTo"),
             Tag = query.Tag("tag"),
@@ -39,6 +40,7 @@ public sealed record HistoryQuery(HistoryFilter Filter, byte[] Digest)
             filter.Priority, string.Join(' ', filter.Words), filter.Sort,
             .. Lists.IfAnySet(filter.Initiator, filter.Policy, filter.Cause, filter.CreatedFrom?.UtcTicks, filter.CreatedTo?.UtcTicks, filter.IsOwn ? "own" : null),
             .. Lists.IfAnySet(filter.EffectiveStatus),
+            .. Lists.IfAnySet(filter.IsAutomatic),
         ]);
         return ValueTask.FromResult(new HistoryQuery(filter with { After = Cursor.Read(cursor, digest) }, digest));
     }

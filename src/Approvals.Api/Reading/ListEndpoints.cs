@@ -55,7 +55,7 @@ internal static class ListEndpoints
             .WithQuery("effectiveStatus", "Filters by the status that holds now.", HistoryQuery.EffectiveStatuses.Keys)
             .WithQuery("requester", "Filters by requester, such as service:ci.").WithQuery("approver", "Filters by an approver who voted.")
             .WithQuery("initiator", Initiator).WithQuery("policy", Policy).WithQuery("cause", "Filters by the cause of the decision.", HistoryQuery.Causes.Keys)
-            .WithQuery("own", Own)
+            .WithQuery("automatic", Lists.AutomaticDescription).WithQuery("own", Own)
             .WithQuery("createdFrom", "Returns only approvals created at or after this time.").WithQuery("createdTo", "Returns only approvals created before this time.")
             .WithQuery("workflowId", "Filters by workflow ID.").WithQuery("tag", "Filters by tag, in the format key:value. The key and the value can contain colons.")
             .WithQuery("priority", "Filters by priority.", Lists.Priorities.Keys).WithQuery("q", Words)

@@ -9,6 +9,10 @@ public static class Lists
     public const int DefaultLimit = 50;
     public const int MaxLimit = 200;
 
+    internal const string AutomaticDescription =
+        "If true, includes only requests that were approved with the cause auto or allowance. If false, leaves them out. "
+        + "By default, both kinds are included.";
+
     public static Dictionary<string, Priority?> Priorities { get; } =
         EnumParser.Priorities.ToDictionary(word => word.Key, word => (Priority?)word.Value, StringComparer.Ordinal);
 

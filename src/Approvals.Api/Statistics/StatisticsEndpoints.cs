@@ -1,3 +1,4 @@
+using Approvals.Api.Reading;
 using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Application.Statistics;
@@ -15,13 +16,15 @@ internal static class StatisticsEndpoints
     public static void MapStatistics(this RouteGroupBuilder approvals) =>
         approvals.MapGet("/statistics", Statistics).RequireRole(Roles.Auditor | Roles.Operator, "auditor")
             .WithName("Statistics").WithSummary("Returns statistics for the approvals created in a time range. Requires the auditor or operator role.")
-            .WithQuery("from", "Includes only approvals created at or after this time.").WithQuery("to", "Includes only approvals created before this time.");
+            .WithQuery("from", "Includes only approvals created at or after this time.")
+            .WithQuery("to", "Includes only approvals created before this time.")
+            .WithQuery("automatic", Lists.AutomaticDescription).WithQuery("policy", "Filters by policy name.");
 
     private static async Task<JsonAnswer<StatisticsReport>> Statistics(StatisticsQuery query, IApprovalReader reader, CancellationToken cancellationToken)
     {
         try
         {
-            return JsonAnswer.Of(await reader.StatisticsAsync(query.From, query.To, cancellationToken));
+            return JsonAnswer.Of(await reader.StatisticsAsync(query.Filter, cancellationToken));
         }
         catch (JournalUnavailableException slow) when (Problems.IsOutOfTime(slow))
         {
@@ -31,16 +34,21 @@ internal static class StatisticsEndpoints
     }
 }
 
-/// <summary>The time span of a statistics report.</summary>
-/// <param name="From">Inclusive; null: from the first approval on.</param>
-/// <param name="To">Exclusive; null: until now.</param>
-public sealed record StatisticsQuery(DateTimeOffset? From, DateTimeOffset? To)
+/// <summary>The query string of a statistics report.</summary>
+public sealed record StatisticsQuery(StatisticsFilter Filter)
 {
     public static ValueTask<StatisticsQuery> BindAsync(HttpContext context)
     {
         var query = new QueryReader(context.Request);
         var (from, to) = query.Span();
+        var filter = new StatisticsFilter
+        {
+            From = from,
+            To = to,
+            IsAutomatic = query.OptionalFlag("automatic"),
+            Policy = query.Text("policy"),
+        };
         query.ThrowIfInvalid();
-        return ValueTask.FromResult(new StatisticsQuery(from, to));
+        return ValueTask.FromResult(new StatisticsQuery(filter));
     }
 }

@@ -55,10 +55,8 @@ public interface IApprovalReader
         return rows.ToLookup(found => found.Id, found => found.Row);
     }
 
-    /// <summary>Statistics of the approvals that were created in a period.</summary>
-    /// <param name="from">Inclusive; null: from the beginning.</param>
-    /// <param name="to">Exclusive; null: until now.</param>
-    Task<StatisticsReport> StatisticsAsync(DateTimeOffset? from, DateTimeOffset? to, CancellationToken cancellationToken);
+    /// <summary>Statistics of the approvals that were created in the filter's period.</summary>
+    Task<StatisticsReport> StatisticsAsync(StatisticsFilter filter, CancellationToken cancellationToken);
 
     /// <summary>
     /// The versions of several approvals, for subscribers whose signal was lost. The result has no entry for an id that does not exist.

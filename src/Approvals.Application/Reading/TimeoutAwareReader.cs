@@ -44,8 +44,8 @@ public sealed class TimeoutAwareReader(IApprovalReader inner, IApprovalGateway g
     public Task<IReadOnlyList<JournalRow>> AuditAsync(Guid id, int afterVersion, CancellationToken cancellationToken) =>
         inner.AuditAsync(id, afterVersion, cancellationToken);
 
-    public Task<StatisticsReport> StatisticsAsync(DateTimeOffset? from, DateTimeOffset? to, CancellationToken cancellationToken) =>
-        inner.StatisticsAsync(from, to, cancellationToken);
+    public Task<StatisticsReport> StatisticsAsync(StatisticsFilter filter, CancellationToken cancellationToken) =>
+        inner.StatisticsAsync(filter, cancellationToken);
 
     public Task<IReadOnlyDictionary<Guid, int>> VersionsAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellationToken) =>
         inner.VersionsAsync(ids, cancellationToken);

@@ -4,8 +4,7 @@ namespace Approvals.Application.Statistics;
 public interface IDecisionCounts
 {
     /// <summary>One entry for each day (UTC) with a decision, in order.</summary>
-    /// <param name="from">Time of decision, inclusive.</param>
-    /// <param name="to">Time of decision, exclusive.</param>
+    /// <param name="filter">Its period applies to the time of the decision.</param>
     /// <exception cref="Journal.JournalUnavailableException">The database did not answer.</exception>
-    Task<IReadOnlyList<DecisionCount>> PerDayAsync(DateTimeOffset from, DateTimeOffset to, CancellationToken cancellationToken);
+    Task<IReadOnlyList<DecisionCount>> PerDayAsync(StatisticsFilter filter, CancellationToken cancellationToken);
 }

@@ -29,6 +29,9 @@ public sealed record StatisticsReport
     /// <summary>The 1000 workflows with the most approvals, because a program may give each of its runs an id of its own.</summary>
     public required IReadOnlyList<WorkflowStatistics> PerWorkflow { get; init; }
 
+    /// <summary>The 1000 policies with the most requests, including deleted policies.</summary>
+    public required IReadOnlyList<PolicyStatistics> PerPolicy { get; init; }
+
     /// <summary>The 1000 people with the most votes.</summary>
     public required IReadOnlyList<ApproverStatistics> PerApprover { get; init; }
 }

@@ -75,6 +75,9 @@ public sealed partial class QueryReader(HttpRequest request)
 
     public bool Flag(string name) => Word(name, Flags, absent: false);
 
+    /// <summary>Reads true or false; null if the value is absent.</summary>
+    public bool? OptionalFlag(string name) => Word(name, OptionalFlags, absent: null);
+
     public T Word<T>(string name, IReadOnlyDictionary<string, T> words, T absent) => EnumParser.Read(errors, name, Text(name), words, absent);
 
     public Principal? Principal(string name)
@@ -144,6 +147,9 @@ public sealed partial class QueryReader(HttpRequest request)
 
     /// <summary>Upper and lower case are the same, because Python writes True and False.</summary>
     private static Dictionary<string, bool> Flags { get; } = new(StringComparer.OrdinalIgnoreCase) { ["true"] = true, ["false"] = false };
+
+    private static Dictionary<string, bool?> OptionalFlags { get; } =
+        Flags.ToDictionary(flag => flag.Key, flag => (bool?)flag.Value, StringComparer.OrdinalIgnoreCase);
 }
 
 /// <summary>Checks the percent-encoding of a query.</summary>

@@ -1,72 +1,73 @@
-using System.Data;
-using System.Data.Common;
-using System.Text.Json;
 using Approvals.Application.Statistics;
+using Approvals.Domain.Principals;
 
 namespace Approvals.Storage.Statistics;
 
 internal sealed class ApprovalStatistics(SqlDatabase database) : IDecisionCounts
 {
-    /// <summary>One statement, so that all figures belong to the same moment. People who use SQL can call the same function.</summary>
-    private const string PostgresSql = $"""
-        SELECT total, by_outcome, by_cause, time_to_decision_ms, timeout_rate, escalation_rate, active_approvers,
-          per_workflow, per_approver,
-          (SELECT count(*) FROM approval_requests r
-            WHERE {EffectiveStatusSql.IsRevoked}
-              AND r.created_at >= coalesce(CAST(@from AS timestamptz), '-infinity')
-              AND r.created_at < coalesce(CAST(@to AS timestamptz), 'infinity')) AS revoked
-        FROM get_approval_statistics(CAST(@from AS timestamptz), CAST(@to AS timestamptz))
-        """;
+    public static async Task<StatisticsReport> ReadAsync(SqlDatabase database, StatisticsFilter filter, CancellationToken cancellationToken)
+    {
+        var sql = new StatisticsSql(database.Dialect, filter);
+        var rows = await database.Reports.QueryAsync(sql.Report(), sql.Parameters, FigureRow.Read, cancellationToken);
+        return ReportOf(rows.ToLookup(row => row.Kind, StringComparer.Ordinal));
+    }
 
-    /// <summary>
-    /// The average and the percentiles, without loading the values. A percentile lies between two neighbours in the order of the values. The weight
-    /// of a value falls with its distance from that place, and is zero from a distance of one place on. The result is the same as that of
-    /// <c>percentile_cont</c>.
-    /// </summary>
-    private static readonly string Durations = $"""
-        json_object(
-          'average', {Rounded("avg(ms)")},
-          'p50', {Rounded("sum(ms * max(0.0, 1 - abs(0.5 * (n - 1) - i)))")},
-          'p95', {Rounded("sum(ms * max(0.0, 1 - abs(0.95 * (n - 1) - i)))")})
-        """;
+    public Task<IReadOnlyList<DecisionCount>> PerDayAsync(StatisticsFilter filter, CancellationToken cancellationToken)
+    {
+        var sql = new StatisticsSql(database.Dialect, filter);
+        return database.Reports.QueryAsync(
+            sql.PerDay(), sql.Parameters,
+            row => new DecisionCount(DayOf(row.GetInt64(0)), row.GetInt64(1), row.GetInt64(2), row.GetInt64(3)), cancellationToken);
+    }
 
-    private static readonly string SqliteSql = EmbeddedSql.Read("Approvals.Storage.Statistics.sqlite.sql")
-        .Replace("/*durations*/", Durations, StringComparison.Ordinal)
-        .Replace("/*isRevoked*/", EffectiveStatusSql.IsRevoked, StringComparison.Ordinal);
+    private static StatisticsReport ReportOf(ILookup<string, FigureRow> rows)
+    {
+        var all = rows["all"].SingleOrDefault() ?? new FigureRow("all", null, 0);
+        (string Status, long Count)[] outcomes =
+            [("approved", all.Approved), ("cancelled", all.Cancelled), ("pending", all.Pending), ("rejected", all.Rejected)];
+        var byCause = rows["cause"].ToDictionary(row => row.Name!, row => row.Total, StringComparer.Ordinal);
+        return new StatisticsReport
+        {
+            Total = all.Total,
+            ByOutcome = outcomes.Where(outcome => outcome.Count > 0).ToDictionary(StringComparer.Ordinal),
+            Revoked = rows["revoked"].Single().Total,
+            ByCause = byCause,
+            TimeToDecisionMs = all.Durations,
+            TimeoutRate = Share(byCause.GetValueOrDefault("timeout"), all.Total - all.Pending),
+            EscalationRate = Share(rows["escalated"].Single().Total, all.Total),
+            ActiveApprovers = rows["approvers"].Single().Total,
+            PerWorkflow = [.. rows["workflow"].Select(WorkflowOf)],
+            PerPolicy = [.. rows["policy"].Select(PolicyOf)],
+            PerApprover = [.. rows["approver"].Select(ApproverOf)],
+        };
+    }
 
-    public static async Task<StatisticsReport> ReadAsync(SqlDatabase database, DateTimeOffset? from, DateTimeOffset? to, CancellationToken cancellationToken) =>
-        (await database.Reports.QueryAsync(
-            database.Dialect.Either(PostgresSql, SqliteSql), new { from, to },
-            row => new StatisticsReport
-            {
-                Total = row.GetInt64("total"),
-                ByOutcome = Read<Dictionary<string, long>>(row, "by_outcome"),
-                Revoked = row.GetInt64("revoked"),
-                ByCause = Read<Dictionary<string, long>>(row, "by_cause"),
-                TimeToDecisionMs = Read<DurationStatistics>(row, "time_to_decision_ms"),
-                TimeoutRate = row.GetDouble("timeout_rate"),
-                EscalationRate = row.GetDouble("escalation_rate"),
-                ActiveApprovers = row.GetInt64("active_approvers"),
-                PerWorkflow = Read<List<WorkflowStatistics>>(row, "per_workflow"),
-                PerApprover = Read<List<ApproverStatistics>>(row, "per_approver"),
-            },
-            cancellationToken))[0];
+    private static WorkflowStatistics WorkflowOf(FigureRow row) => new()
+    {
+        WorkflowId = row.Name,
+        Total = row.Total,
+        Approved = row.Approved,
+        Rejected = row.Rejected,
+        Cancelled = row.Cancelled,
+        Pending = row.Pending,
+        TimeToDecisionMs = row.Durations,
+    };
 
-    public Task<IReadOnlyList<DecisionCount>> PerDayAsync(DateTimeOffset from, DateTimeOffset to, CancellationToken cancellationToken) => database.Reports.QueryAsync(
-        $"""
-        SELECT {database.Dialect.Either("CAST(floor(extract(epoch FROM decided_at) / 86400) AS bigint)", "decided_at / 86400000")} AS day,
-          sum(CASE WHEN status = 'approved' THEN 1 ELSE 0 END),
-          sum(CASE WHEN status = 'rejected' THEN 1 ELSE 0 END),
-          sum(CASE WHEN status = 'cancelled' THEN 1 ELSE 0 END)
-        FROM approval_requests
-        WHERE decided_at IS NOT NULL AND decided_at >= @from AND decided_at < @to
-        GROUP BY 1 ORDER BY 1
-        """,
-        new { from, to },
-        row => new DecisionCount(DateOnly.FromDateTime(DateTime.UnixEpoch.AddDays(row.GetInt64(0))), row.GetInt64(1), row.GetInt64(2), row.GetInt64(3)), cancellationToken);
+    private static PolicyStatistics PolicyOf(FigureRow row) => new()
+    {
+        Policy = row.Name,
+        Total = row.Total,
+        Approved = row.Approved,
+        Rejected = row.Rejected,
+        Cancelled = row.Cancelled,
+        Pending = row.Pending,
+        TimeToDecisionMs = row.Durations,
+    };
 
-    /// <summary>SQLite would write 17 digits, which show the rounding errors of the sums, such as 223.59999999999988.</summary>
-    private static string Rounded(string number) => $"json(CASE WHEN count(ms) > 0 THEN printf('%!.15g', {number}) END)";
+    private static ApproverStatistics ApproverOf(FigureRow row) =>
+        new(Principal.Parse(row.Name!), row.Approved, row.Rejected, row.Durations);
 
-    private static T Read<T>(DbDataReader row, string column) => JsonSerializer.Deserialize<T>(row.GetString(column), JsonSerializerOptions.Web)!;
+    private static double Share(long part, long whole) => whole == 0 ? 0 : (double)part / whole;
+
+    private static DateOnly DayOf(long daysSinceEpoch) => DateOnly.FromDateTime(DateTime.UnixEpoch.AddDays(daysSinceEpoch));
 }

@@ -116,7 +116,9 @@ public sealed class MalformedTests(ApiHost host) : IClassFixture<ApiHost>
     [InlineData("GET", "history?from=2026-02-01&to=2026-01-01")]
     [InlineData("GET", "history?approver=x")]
     [InlineData("GET", "history?limit=1000")]
+    [InlineData("GET", "history?automatic=all")]
     [InlineData("GET", "statistics?from=x")]
+    [InlineData("GET", "statistics?automatic=maybe")]
     public async Task Malformed_path_or_query_returns_400_to_a_known_caller_and_401_to_an_anonymous_one(string method, string path)
     {
         using var known = await host.As("ann").SendAsync(method, "/api/approvals/" + path);

@@ -4,6 +4,7 @@ using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Domain.Audit;
 using Approvals.Host.Tests.Api.Support;
+using Approvals.Http.Queries;
 using Npgsql;
 
 namespace Approvals.Host.Tests.Api;
@@ -216,6 +217,33 @@ public sealed class QueryTests : IDisposable
 
         pending.StatusCode.ShouldBe(HttpStatusCode.OK);
         host.Reader.LastPending!.Mine.ShouldBe(isMine);
+    }
+
+    [Theory]
+    [InlineData("", null)]
+    [InlineData("true", true)]
+    [InlineData("False", false)]
+    public async Task History_and_statistics_filter_by_automatic_approval_only_on_request(string flag, bool? isAutomatic)
+    {
+        using var history = await host.As("ann").GetAsync("/api/approvals/history?automatic=" + flag);
+        using var statistics = await host.As("audit", "Auditor").GetAsync("/api/approvals/statistics?policy=deploy&automatic=" + flag);
+
+        host.Reader.LastHistory!.IsAutomatic.ShouldBe(isAutomatic);
+        host.Reader.LastStatistics!.IsAutomatic.ShouldBe(isAutomatic);
+        host.Reader.LastStatistics.Policy.ShouldBe("deploy");
+    }
+
+    [Theory]
+    [InlineData("", 200)]
+    [InlineData("&automatic=false", 400)]
+    public async Task History_cursor_of_version_0_5_0_is_valid_only_without_the_automatic_filter(string filter, int status)
+    {
+        var digest = Cursor.DigestOf("history", null, null, null, null, null, null, null, null, "", HistorySort.Newest);
+        var cursor = Cursor.Write(digest, new PageKey(DateTimeOffset.UnixEpoch, null, Guid.Empty));
+
+        using var page = await host.As("ann").GetAsync($"/api/approvals/history?cursor={cursor}{filter}");
+
+        ((int)page.StatusCode).ShouldBe(status);
     }
 
     [Fact]

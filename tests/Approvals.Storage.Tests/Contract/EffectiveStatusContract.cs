@@ -59,10 +59,10 @@ public abstract class EffectiveStatusContract : JournalContract
             }
         }
 
-        (await Reader.StatisticsAsync(null, null, default)).Revoked.ShouldBe(6);
-        (await Reader.StatisticsAsync(now.AddDays(-2), now, default)).Revoked.ShouldBe(6);
-        (await Reader.StatisticsAsync(now.AddHours(-1), null, default)).Revoked.ShouldBe(0);
-        (await Reader.StatisticsAsync(null, now.AddDays(-2), default)).Revoked.ShouldBe(0);
+        (await Reader.StatisticsAsync(new(), default)).Revoked.ShouldBe(6);
+        (await Reader.StatisticsAsync(new() { From = now.AddDays(-2), To = now }, default)).Revoked.ShouldBe(6);
+        (await Reader.StatisticsAsync(new() { From = now.AddHours(-1) }, default)).Revoked.ShouldBe(0);
+        (await Reader.StatisticsAsync(new() { To = now.AddDays(-2) }, default)).Revoked.ShouldBe(0);
     }
 
     [Theory]

@@ -44,7 +44,7 @@ public abstract class PagesContract(SeededDatabase seeded, ITestOutputHelper out
     {
         var decided = seeded.Approvals.OfType<Approval.Decided>().Select(approval => approval.Decision).ToList();
         var (from, to) = (decided.Min(decision => decision.At), decided.Max(decision => decision.At));
-        var counts = await seeded.Services.GetRequiredService<IDecisionCounts>().PerDayAsync(from, to, default);
+        var counts = await seeded.Services.GetRequiredService<IDecisionCounts>().PerDayAsync(new() { From = from, To = to }, default);
         // The end is exclusive.
         var within = decided.Where(decision => decision.At < to).GroupBy(decision => DateOnly.FromDateTime(decision.At.UtcDateTime)).OrderBy(day => day.Key);
         counts.ShouldBe(within.Select(day => new DecisionCount(

@@ -1,4 +1,6 @@
+using System.Text.Json;
 using Approvals.Application.Reading;
+using Approvals.Application.Statistics;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Microsoft.Extensions.DependencyInjection;
@@ -88,6 +90,29 @@ public sealed class PostgresFunctionTests(SeededPostgres seeded)
         var rows = await seeded.Database.QueryAsync(
             $"SELECT total FROM get_approval_statistics('{start:O}', '{end:O}') UNION ALL SELECT total FROM get_approval_statistics()");
         rows.Select(row => (long)row[0]!).Order().ShouldBe([created.Count(at => at >= start && at < end), created.Count]);
+    }
+
+    [Fact]
+    public async Task Statistics_function_returns_exactly_the_figures_of_the_service()
+    {
+        var report = await seeded.Services.GetRequiredService<IApprovalReader>().StatisticsAsync(new(), default);
+
+        var figures = (await seeded.Database.QueryAsync(
+            """
+            SELECT timeout_rate, escalation_rate, time_to_decision_ms::text, per_workflow::text, per_approver::text,
+              by_outcome::text, by_cause::text
+            FROM get_approval_statistics()
+            """))[0];
+
+        report.TimeoutRate.ShouldBe((double)figures[0]!);
+        report.EscalationRate.ShouldBe((double)figures[1]!);
+        report.TimeToDecisionMs.ShouldBe(Read<DurationStatistics>(2));
+        report.PerWorkflow.ShouldBe(Read<List<WorkflowStatistics>>(3));
+        report.PerApprover.ShouldBe(Read<List<ApproverStatistics>>(4));
+        report.ByOutcome.ShouldBe(Read<Dictionary<string, long>>(5), ignoreOrder: true);
+        report.ByCause.ShouldBe(Read<Dictionary<string, long>>(6), ignoreOrder: true);
+
+        T Read<T>(int column) => JsonSerializer.Deserialize<T>((string)figures[column]!, JsonSerializerOptions.Web)!;
     }
 
     private async Task<bool?> TimedOut(Guid id) => (bool?)(await seeded.Database.QueryAsync($"SELECT check_approval_timeout('{id}')"))[0][0];

@@ -8,6 +8,14 @@ namespace Approvals.Storage.Tests.Reading;
 /// <summary>Computes the statistics in memory, to compare the statistics of the database with.</summary>
 internal static class ReferenceStatistics
 {
+    /// <summary>True if the filter selects the request, apart from its period.</summary>
+    public static bool Selects(StatisticsFilter filter, Approval approval)
+    {
+        var isAutomatic = approval is Approval.Decided { Decision: { Outcome: Outcome.Approved, Cause: Cause.Auto or Cause.Allowance } };
+        return (filter.IsAutomatic is null || filter.IsAutomatic == isAutomatic)
+            && (filter.Policy is null || filter.Policy == approval.Request.Policy?.Name);
+    }
+
     public static StatisticsReport Of(List<Approval> all)
     {
         var decided = all.OfType<Approval.Decided>().ToList();
@@ -25,6 +33,16 @@ internal static class ReferenceStatistics
             PerWorkflow = [.. all.GroupBy(approval => approval.Request.WorkflowId).Select(group => new WorkflowStatistics
             {
                 WorkflowId = group.Key,
+                Total = group.LongCount(),
+                Approved = Count(group, ApprovalStatus.Approved),
+                Rejected = Count(group, ApprovalStatus.Rejected),
+                Cancelled = Count(group, ApprovalStatus.Cancelled),
+                Pending = Count(group, ApprovalStatus.Pending),
+                TimeToDecisionMs = Durations(group.OfType<Approval.Decided>().Select(MillisecondsToDecision)),
+            })],
+            PerPolicy = [.. all.GroupBy(approval => approval.Request.Policy?.Name).Select(group => new PolicyStatistics
+            {
+                Policy = group.Key,
                 Total = group.LongCount(),
                 Approved = Count(group, ApprovalStatus.Approved),
                 Rejected = Count(group, ApprovalStatus.Rejected),
@@ -50,6 +68,8 @@ internal static class ReferenceStatistics
         EscalationRate = Math.Round(report.EscalationRate, 6),
         report.ActiveApprovers,
         PerWorkflow = report.PerWorkflow.OrderBy(row => row.WorkflowId, StringComparer.Ordinal)
+            .Select(row => new { Row = row with { TimeToDecisionMs = new(null, null, null) }, Durations = Rounded(row.TimeToDecisionMs) }),
+        PerPolicy = report.PerPolicy.OrderBy(row => row.Policy, StringComparer.Ordinal)
             .Select(row => new { Row = row with { TimeToDecisionMs = new(null, null, null) }, Durations = Rounded(row.TimeToDecisionMs) }),
         PerApprover = report.PerApprover.OrderBy(row => row.Approver.Text, StringComparer.Ordinal)
             .Select(row => new { row.Approver.Text, row.Approved, row.Rejected, Durations = Rounded(row.ResponseMs) }),

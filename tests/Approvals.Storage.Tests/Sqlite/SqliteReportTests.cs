@@ -30,7 +30,7 @@ public sealed class SqliteReportTests : IAsyncLifetime
     {
         var slow = new TaskCompletionSource<int>();
         List<Task> waiting = [database.Reports.ReadAsync(_ => slow.Task, default), database.Exports.ReadAsync(_ => slow.Task, default)];
-        waiting.Add(reader.StatisticsAsync(null, null, default));
+        waiting.Add(reader.StatisticsAsync(new(), default));
         waiting.Add(reader.HistoryAsync(Some.Operator, new HistoryFilter { Limit = 1, IsBulk = true }, default));
         try
         {

@@ -85,12 +85,24 @@ StatisticsReport:
     escalationRate: The share of all requests that escalated at least once, from 0 to 1.
     activeApprovers: The number of different approvers who voted on these requests.
     perWorkflow: Statistics for up to 1,000 workflows, starting with the workflow that has the most requests.
+    perPolicy: Statistics for up to 1,000 policies, including deleted ones, starting with the policy that has the most requests.
     perApprover: Statistics for up to 1,000 approvers, starting with the approver who has the most votes.
 
 WorkflowStatistics:
   description: Statistics for the requests of one workflow.
   fields:
     workflowId: The workflow that these statistics describe. Null for requests without a workflow.
+    total: The number of requests, including pending requests.
+    approved: The number of approved requests, including expired and revoked approvals.
+    rejected: The number of rejected requests, including rejections by timeout.
+    cancelled: The number of requests that were cancelled or replaced while pending.
+    pending: The number of requests that have no decision yet.
+    timeToDecisionMs: *timeToDecisionMs
+
+PolicyStatistics:
+  description: Statistics for the requests of one named policy, in all its versions.
+  fields:
+    policy: The name of the policy that these statistics describe. Null for requests without a named policy.
     total: The number of requests, including pending requests.
     approved: The number of approved requests, including expired and revoked approvals.
     rejected: The number of rejected requests, including rejections by timeout.

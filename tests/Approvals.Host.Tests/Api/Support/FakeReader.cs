@@ -21,6 +21,8 @@ internal sealed class FakeReader(InMemoryGateway world) : IApprovalReader, IRece
 
     public HistoryFilter? LastHistory { get; private set; }
 
+    public StatisticsFilter? LastStatistics { get; private set; }
+
     public Task<Approval?> FindAsync(Guid id, CancellationToken cancellationToken)
     {
         Check();
@@ -66,9 +68,10 @@ internal sealed class FakeReader(InMemoryGateway world) : IApprovalReader, IRece
         return Task.FromResult<IReadOnlyList<JournalRow>>([.. world.Store.Rows(id).Where(row => row.Version > afterVersion)]);
     }
 
-    public Task<StatisticsReport> StatisticsAsync(DateTimeOffset? from, DateTimeOffset? to, CancellationToken cancellationToken)
+    public Task<StatisticsReport> StatisticsAsync(StatisticsFilter filter, CancellationToken cancellationToken)
     {
         Check();
+        LastStatistics = filter;
         var none = new DurationStatistics(null, null, null);
         return Task.FromResult(new StatisticsReport
         {
@@ -81,6 +84,10 @@ internal sealed class FakeReader(InMemoryGateway world) : IApprovalReader, IRece
             EscalationRate = 0,
             ActiveApprovers = 1,
             PerWorkflow = [new WorkflowStatistics { WorkflowId = null, Total = 1, Approved = 0, Rejected = 0, Cancelled = 0, Pending = 1, TimeToDecisionMs = none }],
+            PerPolicy =
+            [
+                new() { Policy = "deploy", Total = 1, Approved = 0, Rejected = 0, Cancelled = 0, Pending = 1, TimeToDecisionMs = none },
+            ],
             PerApprover = [new ApproverStatistics(Principal.User("ann"), 1, 0, none)],
         });
     }

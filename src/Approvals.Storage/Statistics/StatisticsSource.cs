@@ -1,0 +1,105 @@
+using Approvals.Application.Statistics;
+
+namespace Approvals.Storage.Statistics;
+
+/// <summary>
+/// Chooses the indexes that find the requests of a filter. Each source is the text after <c>FROM</c>. It calls the requests <c>r</c> and
+/// ends with a condition, so that a caller can add more. The period is <c>@from</c> to <c>@to</c>, and the policy is <c>@policy</c>.
+/// </summary>
+internal sealed class StatisticsSource(SqlDialect dialect, StatisticsFilter filter)
+{
+    private const string DecidedInPeriod = "r.decided_at IS NOT NULL AND r.decided_at >= @from AND r.decided_at < @to";
+
+    private const string MentionsPolicy = """r.request LIKE '%"policy":{%'""";
+
+    /// <summary>True if an index finds the selected requests without reading the others of the period.</summary>
+    public bool IsNarrow => filter.IsAutomatic == false || filter.Policy is not null;
+
+    /// <summary>The condition that every request of a report meets, apart from its policy.</summary>
+    public string IsInReport => $"r.created_at >= @from AND r.created_at < @to{AndAutomatic}";
+
+    private string AndAutomatic => filter.IsAutomatic switch
+    {
+        true => $" AND {AutomaticSql.IsAutomatic}",
+        false => $" AND NOT {AutomaticSql.IsAutomatic}",
+        null => "",
+    };
+
+    private string AndPolicy => filter.Policy is null ? "" : $" AND {ParsedPolicy} = @policy";
+
+    /// <summary>The expression of the index <c>approval_requests_policy</c>.</summary>
+    private string IndexedPolicy => dialect.Either(
+        @"(replace(r.request, '\u0000', '\ufffd')::json -> 'policy' ->> 'name') COLLATE ""C""", "json_extract(r.request, '$.policy.name')");
+
+    /// <summary>The condition of that index, for a decided request.</summary>
+    private string IsInPolicyIndex => dialect.Either(MentionsPolicy, $"{IndexedPolicy} IS NOT NULL");
+
+    /// <summary>Parses the request, which is too slow for all automatic approvals.</summary>
+    private string ParsedPolicy => dialect.Either($"CASE WHEN {MentionsPolicy} THEN {IndexedPolicy} END", IndexedPolicy);
+
+    /// <summary>The query for the first policy name in the index that follows another name.</summary>
+    public string NameAfter(string name) => $"""
+        SELECT {IndexedPolicy} FROM approval_requests r
+        WHERE r.decided_at IS NOT NULL AND {IsInPolicyIndex} AND {IndexedPolicy} > {name} ORDER BY 1 LIMIT 1
+        """;
+
+    /// <summary>The requests that were decided in the period.</summary>
+    public string Decided()
+    {
+        if (filter.IsAutomatic == false)
+            return Asked(DecidedInPeriod) + AndAutomatic;
+        if (filter.Policy is not null)
+            return Under("@policy") + AndAutomatic;
+        return $"approval_requests r WHERE {DecidedInPeriod}{AndAutomatic}";
+    }
+
+    /// <summary>Sources that together have each request of a report once, with the expression for the name of its policy.</summary>
+    public IEnumerable<(string Source, string Policy)> Created()
+    {
+        var pendingIndex = dialect.Either("", " INDEXED BY approval_requests_pending_created");
+        List<(string Source, string Policy)> parts =
+        [
+            .. DecidedByPolicy(),
+            (Asked("r.decided_at >= @to"), ParsedPolicy),
+            ($"approval_requests r{pendingIndex} WHERE r.status = 'pending'{AndPolicy}", ParsedPolicy),
+        ];
+        return parts.Select(part => ($"{part.Source} AND {IsInReport}", part.Policy));
+    }
+
+    /// <summary>Without a filter, an index provides each name of the table <c>names</c>, and each request is read only once.</summary>
+    private List<(string Source, string Policy)> DecidedByPolicy()
+    {
+        if (filter.IsAutomatic == false)
+            return [(Asked(DecidedInPeriod), ParsedPolicy)];
+        if (filter.Policy is not null)
+            return [(Under("@policy"), "@policy")];
+
+        var named = $"names CROSS JOIN {Under("names.name")}";
+        var others = dialect.Either(
+            Through("approval_requests_no_policy", $"{DecidedInPeriod} AND NOT ({MentionsPolicy})"),
+            Through("approval_requests_decided", $"{DecidedInPeriod} AND r.rowid NOT IN (SELECT r.rowid FROM {named})"));
+        List<(string Source, string Policy)> parts = [(named, "names.name"), (others, "NULL")];
+        // On PostgreSQL, the policy index also has the requests in which only the context mentions a policy.
+        if (dialect == SqlDialect.Postgres)
+            parts.Add(($"approval_requests r WHERE {DecidedInPeriod} AND {MentionsPolicy} AND {IndexedPolicy} IS NULL", "NULL"));
+        return parts;
+    }
+
+    private string Asked(string period) => Through("approval_requests_asked", $"{AutomaticSql.WasAsked} AND {period}") + AndPolicy;
+
+    private string Under(string name) =>
+        Through("approval_requests_policy", $"{DecidedInPeriod} AND {IsInPolicyIndex} AND {IndexedPolicy} = {name}");
+
+    /// <summary>
+    /// Reads an index in the order of decisions. PostgreSQL cannot estimate these conditions and would scan the table. It prefers an index
+    /// in the right order if it does not know the limit, so the limit is a subquery. A limit of NULL returns all rows.
+    /// </summary>
+    private string Through(string index, string condition) => dialect.Either(
+        postgres: $"""
+        LATERAL (
+          SELECT r.* FROM approval_requests r WHERE {condition}
+          ORDER BY r.decided_at DESC, r.id DESC LIMIT (SELECT CAST(NULL AS bigint))) r
+        WHERE true
+        """,
+        sqlite: $"approval_requests r INDEXED BY {index} WHERE {condition}");
+}

@@ -1,0 +1,81 @@
+using System.Text;
+using Approvals.Application.Statistics;
+
+namespace Approvals.Storage.Statistics;
+
+/// <summary>
+/// The statements of the statistics. On PostgreSQL, a report has the same figures as the function <c>get_approval_statistics</c>.
+/// </summary>
+internal sealed class StatisticsSql(SqlDialect dialect, StatisticsFilter filter)
+{
+    private static readonly string Template = EmbeddedSql.Read("Approvals.Storage.Statistics.report.sql");
+
+    private readonly StatisticsSource source = new(dialect, filter);
+
+    public object Parameters => new
+    {
+        from = filter.From ?? DateTimeOffset.MinValue,
+        to = filter.To ?? DateTimeOffset.MaxValue,
+        policy = filter.Policy,
+    };
+
+    /// <summary>Returns a <see cref="FigureRow"/> for each group of requests or votes.</summary>
+    public string Report() => new StringBuilder(Template)
+        .Replace("/*firstName*/", source.NameAfter("''"))
+        .Replace("/*nextName*/", source.NameAfter("names.name"))
+        .Replace("/*materialized*/", source.IsNarrow ? "MATERIALIZED" : "NOT MATERIALIZED")
+        .Replace("/*selected*/", string.Join("\nUNION ALL\n", source.Created().Select(part => Selected(part.Source, part.Policy))))
+        .Replace("/*matching*/", Matching())
+        .Replace("/*responseMs*/", MillisecondsUntil("v.at"))
+        .Replace("/*durations*/", dialect.Either(PostgresDurations(), SqliteDurations()))
+        .Replace("/*isRevoked*/", EffectiveStatusSql.IsRevoked)
+        .ToString();
+
+    public string PerDay() => $"""
+        SELECT {dialect.Either("CAST(floor(extract(epoch FROM r.decided_at) / 86400) AS bigint)", "r.decided_at / 86400000")} AS day,
+          sum(CASE WHEN r.status = 'approved' THEN 1 ELSE 0 END),
+          sum(CASE WHEN r.status = 'rejected' THEN 1 ELSE 0 END),
+          sum(CASE WHEN r.status = 'cancelled' THEN 1 ELSE 0 END)
+        FROM {source.Decided()}
+        GROUP BY 1 ORDER BY 1
+        """;
+
+    /// <summary>Interpolates as <c>percentile_cont</c> does, so that even the last digit is the same.</summary>
+    private static string PostgresDurations()
+    {
+        return $"approval_durations(average, ARRAY[{Percentile("p50")}, {Percentile("p95")}])";
+
+        static string Percentile(string name) => $"{name}_low + ({name}_position - floor({name}_position)) * ({name}_high - {name}_low)";
+    }
+
+    private static string SqliteDurations()
+    {
+        return $"json_object('average', {Rounded("average")}, 'p50', {Rounded(Percentile("p50"))}, 'p95', {Rounded(Percentile("p95"))})";
+
+        static string Percentile(string name) => $"""
+            {name}_low * (1 - ({name}_position - CAST({name}_position AS integer)))
+              + {name}_high * (1 - (CAST({name}_position AS integer) + 1 - {name}_position))
+            """;
+
+        // SQLite would write 17 digits, which show rounding errors, such as 223.59999999999988.
+        static string Rounded(string number) => $"json(CASE WHEN average IS NOT NULL THEN printf('%!.15g', {number}) END)";
+    }
+
+    /// <summary>For an automatic approval, the first case saves reading the columns that are stored after the request.</summary>
+    private string Selected(string requests, string policy) => $"""
+        SELECT r.id, r.created_at, {policy} AS policy, r.workflow_id, r.status, r.cause, r.escalation_level > 0 AS is_escalated,
+          CASE
+            WHEN r.decided_at = r.created_at THEN 0
+            WHEN r.decided_at IS NOT NULL THEN {MillisecondsUntil("coalesce(r.ready_at, r.decided_at)")} - r.paused_ms
+          END AS ms
+        FROM {requests}
+        """;
+
+    private string Matching() => source.IsNarrow
+        ? "SELECT id, created_at FROM selected"
+        : $"SELECT r.id, r.created_at FROM approval_requests r WHERE {source.IsInReport}";
+
+    /// <summary>Rounds to whole microseconds, because <c>date_part</c> is inexact. The exact <c>extract</c> is slower.</summary>
+    private string MillisecondsUntil(string time) =>
+        dialect.Either($"round(date_part('epoch', {time} - r.created_at) * 1000000) / 1000", $"{time} - r.created_at");
+}
