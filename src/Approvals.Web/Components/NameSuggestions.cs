@@ -1,5 +1,6 @@
 using Approvals.Application.People;
 using Approvals.Application.Reading;
+using Approvals.Domain;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 
@@ -74,8 +75,7 @@ public sealed class NameSuggestions(IMembershipReader membership, IApprovalReade
     {
         var oldest = new PendingFilter { Sort = PendingSort.Created, Limit = MaxRequests };
         var pending = await reader.PendingAsync(caller, oldest, cancellationToken);
-        var decided = await reader.HistoryAsync(caller, new HistoryFilter { Limit = MaxRequests }, cancellationToken);
-        var names = pending.Items.Concat(decided.Items)
+        var names = pending.Items.Concat(await NewestDecidedAsync(caller, cancellationToken))
             .SelectMany(approval => Visibility.Readers(approval).Append(approval.Request.Requester).Distinct())
             .Where(name => name.Kind == kind && (field != PickerKind.Person || !caller.Is(name)))
             .CountBy(name => name).OrderByDescending(count => count.Value).ThenBy(count => count.Key.Text, StringComparer.Ordinal)
@@ -85,5 +85,16 @@ public sealed class NameSuggestions(IMembershipReader membership, IApprovalReade
             .Where(option => option.Name.Name.Contains(search, StringComparison.Ordinal)
                 || option.DisplayName?.Contains(search, StringComparison.OrdinalIgnoreCase) == true)
             .Take(limit);
+    }
+
+    /// <summary>Automatic approvals can fill a page, so the newest other decisions are added to a full one.</summary>
+    private async Task<IEnumerable<Approval>> NewestDecidedAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        var filter = new HistoryFilter { Limit = MaxRequests };
+        var newest = await reader.HistoryAsync(caller, filter, cancellationToken);
+        if (newest.Next is null)
+            return newest.Items;
+        var others = await reader.HistoryAsync(caller, filter with { IsAutomatic = false }, cancellationToken);
+        return newest.Items.UnionBy(others.Items, approval => approval.Id);
     }
 }

@@ -5,6 +5,7 @@ using Approvals.Domain;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Search;
 using Approvals.Http.Queries;
 using Approvals.Web.Components;
 using Microsoft.AspNetCore.WebUtilities;
@@ -32,6 +33,14 @@ public sealed record HistoryView
 
     public Cause? Cause { get; init; }
 
+    /// <summary>The choice in the URL. See <see cref="ShownAutomatic"/> for the one in effect.</summary>
+    public AutomaticChoice Automatic { get; init; } = AutomaticChoice.Default;
+
+    /// <summary>True if the user asks for a cause or an ID. The list then hides nothing by default.</summary>
+    public bool IsSpecific { get; init; }
+
+    public AutomaticChoice ShownAutomatic => IsSpecific && Automatic == AutomaticChoice.Default ? AutomaticChoice.All : Automatic;
+
     public Principal? Requester { get; init; }
 
     public Principal? Approver { get; init; }
@@ -54,7 +63,8 @@ public sealed record HistoryView
     /// <summary>The filter for the database. Only the position of the page is missing.</summary>
     public required HistoryFilter Filter { get; init; }
 
-    public bool IsFiltered => (this with { Sort = HistorySort.Newest }).Address() != "/history";
+    public bool IsFiltered => Automatic.IsAutomatic == true
+        || (this with { Sort = HistorySort.Newest, Automatic = AutomaticChoice.Default }).Address() != "/history";
 
     /// <param name="zone">The time zone of the reader.</param>
     public static HistoryView Read(HttpRequest request, int limit, TimeZoneInfo zone)
@@ -78,6 +88,7 @@ public sealed record HistoryView
             IsOwn = query.Flag("own"),
             Policy = query.Text("policy"),
             Cause = query.Word("cause", HistoryQuery.Causes, null),
+            Automatic = AutomaticChoice.Read(query),
             Requester = query.Principal("requester"),
             Approver = query.Principal("approver"),
             WorkflowId = query.Text("workflow"),
@@ -88,10 +99,11 @@ public sealed record HistoryView
             Cursor = query.Text("cursor"),
             Filter = null!,
         };
-        var words = query.Words("q");
+        var words = Readable("q", query.Words("q")) ?? [];
         view = view with
         {
             Unread = query.InvalidValues,
+            IsSpecific = view.Cause is not null || words.Any(IsId),
             Text = Readable("q", view.Text),
             WorkflowId = Readable("workflow", view.WorkflowId),
             Policy = Readable("policy", view.Policy),
@@ -113,12 +125,13 @@ public sealed record HistoryView
                 IsOwn = view.IsOwn,
                 Policy = view.Policy,
                 Cause = view.Cause,
+                IsAutomatic = view.ShownAutomatic.IsAutomatic,
                 Requester = view.Requester,
                 Approver = view.Approver,
                 WorkflowId = view.WorkflowId,
                 Tag = view.Tag,
                 Priority = view.Priority,
-                Words = Readable("q", words) ?? [],
+                Words = words,
                 Limit = limit,
                 Sort = view.Sort,
             },
@@ -131,16 +144,33 @@ public sealed record HistoryView
     public HistoryView FromTheStart() =>
         this with { Cursor = null, Unread = [.. Unread, new InvalidQueryValue("cursor", Cursor ?? "", "That page doesn't exist for these filters. Showing the first page instead.")] };
 
-    public string Address() => QueryHelpers.AddQueryString("/history", Parts("workflow", Day(From), Day(To))
+    public string Address() => QueryHelpers.AddQueryString("/history", Parts("workflow", Day(From), Day(To), Automatic.Value)
         .Append(new("dates", IsByCreation ? "created" : null)).Where(part => part.Value is not null));
 
-    /// <summary>The address of the CSV file with the same selection. It has the parameters of the API, where times are instants and <c>to</c> is exclusive.</summary>
-    public string CsvAddress() => QueryHelpers.AddQueryString("/history.csv", Parts("workflowId", Instant(Filter.From), Instant(Filter.To))
-        .Concat([new("createdFrom", Instant(Filter.CreatedFrom)), new("createdTo", Instant(Filter.CreatedTo))]).Where(part => part.Value is not null && part.Key != "cursor"));
+    /// <summary>
+    /// The URL of the CSV file with the same selection. It has the API's parameters: times are instants, <c>to</c> is exclusive, and
+    /// automatic approvals are included by default.
+    /// </summary>
+    public string CsvAddress()
+    {
+        var automatic = Filter.IsAutomatic switch
+        {
+            true => "true",
+            false => "false",
+            null => null,
+        };
+        var parts = Parts("workflowId", Instant(Filter.From), Instant(Filter.To), automatic)
+            .Concat([new("createdFrom", Instant(Filter.CreatedFrom)), new("createdTo", Instant(Filter.CreatedTo))]);
+        return QueryHelpers.AddQueryString("/history.csv", parts.Where(part => part.Value is not null && part.Key != "cursor"));
+    }
 
     public static string? Day(DateOnly? day) => day?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
     private static Dictionary<string, bool> DateKinds { get; } = new(StringComparer.Ordinal) { ["decided"] = false, ["created"] = true };
+
+    /// <summary>True for a full ID, a link that ends with one, and a short ID as the CLI shows it.</summary>
+    private static bool IsId(string word) =>
+        SearchWords.IdIn(word) is not null || (word.Length is >= 8 and <= 12 && word.All(char.IsAsciiHexDigit));
 
     private static DateOnly? DayOf(DateTimeOffset? at) => at is { } time ? DateOnly.FromDateTime(time.UtcDateTime) : null;
 
@@ -149,7 +179,7 @@ public sealed record HistoryView
 
     private static string? Instant(DateTimeOffset? at) => at is { } time ? DisplayText.Iso(time) : null;
 
-    private IEnumerable<KeyValuePair<string, string?>> Parts(string workflow, string? from, string? to) =>
+    private IEnumerable<KeyValuePair<string, string?>> Parts(string workflow, string? from, string? to, string? automatic) =>
     [
         new("q", Text),
         new("status", Status is { } status ? DisplayText.Lower(status) : null),
@@ -161,6 +191,7 @@ public sealed record HistoryView
         new(workflow, WorkflowId),
         new("policy", Policy),
         new("cause", Cause is { } cause ? DisplayText.Lower(cause) : null),
+        new(AutomaticChoice.Parameter, automatic),
         new("own", IsOwn ? "true" : null),
         new("tag", Tag),
         new("priority", Priority is { } priority ? DisplayText.Lower(priority) : null),

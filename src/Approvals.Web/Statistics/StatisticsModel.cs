@@ -25,10 +25,25 @@ public sealed record StatisticsModel(int Days, DateTimeOffset Now)
 
     public DateRange Range => new("", Last.AddDays(1 - Days), Last);
 
-    /// <summary>The address of the decided requests behind a figure.</summary>
+    public AutomaticChoice Automatic { get; init; } = AutomaticChoice.Default;
+
+    /// <summary>The name of the only policy that the figures cover; null for all requests.</summary>
+    public string? Policy { get; init; }
+
+    /// <summary>The URL of this page.</summary>
+    public string Address() => AddressFor(Range);
+
+    /// <summary>The URL of this page for another period.</summary>
+    public string AddressFor(DateRange range) =>
+        WithFilters($"/statistics?{range.Query}", [(AutomaticChoice.Parameter, Automatic.Value)]);
+
+    /// <summary>The URL of the decided requests behind a figure.</summary>
     /// <param name="filters">Names and values of history filters.</param>
     public string RowsOf(params (string Name, string? Value)[] filters) =>
-        QueryHelpers.AddQueryString($"/history?{Range.Query}&dates=created", filters.Select(filter => KeyValuePair.Create(filter.Name, filter.Value)));
+        WithFilters($"/history?{Range.Query}&dates=created", [(AutomaticChoice.Parameter, Automatic.Value), .. filters]);
+
+    /// <summary>The URL of the pending requests of one workflow or policy.</summary>
+    public string PendingOf(string filter, string value) => WithFilters("/?tab=all", [(filter, value)]);
 
     /// <summary>One entry for every day of the period, also for days without a decision.</summary>
     public IReadOnlyList<DecisionCount> EveryDay
@@ -38,5 +53,14 @@ public sealed record StatisticsModel(int Days, DateTimeOffset Now)
             var counts = (PerDay.Value ?? []).ToDictionary(count => count.Day);
             return [.. Enumerable.Range(1 - Days, Days).Select(offset => Last.AddDays(offset)).Select(day => counts.GetValueOrDefault(day) ?? new DecisionCount(day, 0, 0, 0))];
         }
+    }
+
+    /// <summary>Adds the page's policy too. A list refuses a name that occurs twice.</summary>
+    private string WithFilters(string url, (string Name, string? Value)[] filters)
+    {
+        var all = filters.Select(filter => KeyValuePair.Create(filter.Name, filter.Value));
+        if (!Array.Exists(filters, filter => filter.Name == "policy"))
+            all = all.Prepend(new KeyValuePair<string, string?>("policy", Policy));
+        return QueryHelpers.AddQueryString(url, all);
     }
 }

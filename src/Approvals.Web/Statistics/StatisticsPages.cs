@@ -2,6 +2,7 @@ using Approvals.Application.Reading;
 using Approvals.Application.Statistics;
 using Approvals.Http.Answers;
 using Approvals.Http.Queries;
+using Approvals.Web.Components;
 using Approvals.Web.Errors;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
@@ -23,17 +24,27 @@ internal static class StatisticsPages
         var now = time.GetUtcNow();
         var today = new DateTimeOffset(now.UtcDateTime.Date, TimeSpan.Zero);
         var (from, to) = PeriodOf(query, today);
+        var automatic = AutomaticChoice.Read(query);
+        var filter = new StatisticsFilter { From = from, To = to, IsAutomatic = automatic.IsAutomatic, Policy = PolicyOf(query) };
         var waiting = Part.TryAsync(WaitingRequests.ReadAsync(reader, context.DatabaseClock(), context.Person(), context.RequestAborted));
-        var figures = Part.TryAsync(reader.StatisticsAsync(from, to, context.RequestAborted));
-        var perDay = Part.TryAsync(counts.PerDayAsync(from, to, context.RequestAborted));
+        var figures = Part.TryAsync(reader.StatisticsAsync(filter, context.RequestAborted));
+        var perDay = Part.TryAsync(counts.PerDayAsync(filter, context.RequestAborted));
         return Page.Of<StatisticsPage>(new StatisticsModel((to - from).Days, now)
         {
             Last = DateOnly.FromDateTime(to.UtcDateTime).AddDays(-1),
+            Automatic = automatic,
+            Policy = filter.Policy,
             Waiting = await waiting,
             Report = await figures,
             PerDay = await perDay,
             Unread = query.InvalidValues,
         });
+    }
+
+    private static string? PolicyOf(QueryReader query)
+    {
+        var policy = query.Text("policy");
+        return query.InvalidValues.Any(value => value.Name == "policy") ? null : policy;
     }
 
     /// <summary>The dates in the address, including the last day, or else the last <c>days</c> days.</summary>

@@ -24,12 +24,13 @@ internal sealed record Route(string Method, string Path, IReadOnlyList<string> Q
     /// <summary>The pages, which the OpenAPI document does not contain.</summary>
     private static IEnumerable<Route> OfPages()
     {
-        string[] filters = ["q", "tag", "priority", "workflow", "requester", "status", "sort", "cursor"];
+        string[] filters = ["q", "tag", "priority", "workflow", "requester", "status", "sort", "cursor", "automatic"];
         foreach (var (path, query) in new (string, string[])[]
         {
             ("/", [.. filters, "tab", "ids"]), ("/history", [.. filters, "approver", "from", "to"]), ("/history.csv", [.. filters, "approver", "from", "to"]),
             ("/approvals/{id}", ["done"]), ("/approvals/{id}/approve", []), ("/approvals/{id}/context", ["page", "q"]), ("/approvals/{id}/context.json", []),
-            ("/approvals/{id}/timeline", ["page"]), ("/notifications", ["unread", "cursor"]), ("/settings", ["done", "typed"]), ("/statistics", ["days"]),
+            ("/approvals/{id}/timeline", ["page"]), ("/notifications", ["unread", "cursor"]), ("/settings", ["done", "typed"]),
+            ("/statistics", ["days", "automatic", "policy"]),
             ("/approvals/{id}/review", ["page", "at", "q"]),
             ("/audit", ["actor", "type", "subject", "from", "to", "cursor"]), ("/audit/evidence", ["from", "to"]),
             ("/cluster", ["leaving"]), ("/people", []), ("/people/export", ["name"]), ("/sign-in", ["returnUrl"]),
