@@ -257,7 +257,11 @@ public sealed class ApprovalsClient : IApprovalsClient
 
     /// <inheritdoc/>
     public Task<Statistics> StatisticsAsync(DateTimeOffset? from = null, DateTimeOffset? to = null, CancellationToken cancellationToken = default) =>
-        repeater.SendAsync(Call.Get(Paths.Statistics(from, to)), ClientJson.Default.Statistics, cancellationToken);
+        QueryStatisticsAsync(new StatisticsQuery { From = from, To = to }, cancellationToken);
+
+    /// <inheritdoc/>
+    public Task<Statistics> QueryStatisticsAsync(StatisticsQuery query, CancellationToken cancellationToken = default) =>
+        repeater.SendAsync(Call.Get(Paths.Statistics(query)), ClientJson.Default.Statistics, cancellationToken);
 
     private static ApprovalsClientOptions OptionsFor(string? apiKey) => new()
     {

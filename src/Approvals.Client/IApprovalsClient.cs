@@ -357,6 +357,15 @@ public interface IApprovalsClient
     /// </exception>
     Task<Statistics> StatisticsAsync(DateTimeOffset? from = null, DateTimeOffset? to = null, CancellationToken cancellationToken = default);
 
+    /// <summary>Returns statistics for the approvals that match filters, such as those of one policy.</summary>
+    /// <param name="query">The period and the other filters.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    /// <inheritdoc cref="StatisticsAsync" path="/exception"/>
+    Task<Statistics> QueryStatisticsAsync(StatisticsQuery query, CancellationToken cancellationToken = default) =>
+        query.Automatic is null && query.Policy is null
+            ? StatisticsAsync(query.From, query.To, cancellationToken)
+            : throw new NotSupportedException("This client can filter statistics only by time.");
+
     /// <summary>Returns the link to a request's page, where approvers vote. It does not call the server.</summary>
     /// <param name="id">The approval.</param>
     Uri GetLink(Guid id);

@@ -156,6 +156,26 @@ public sealed class ReadTests
     }
 
     [Fact]
+    public async Task History_and_statistics_filter_by_automatic_approval_and_policy()
+    {
+        const string Answer = """
+            {"total":1,"byOutcome":{"pending":1},"byCause":{},"timeToDecisionMs":{"average":null,"p50":null,"p95":null},"timeoutRate":0,
+             "escalationRate":0,"activeApprovers":0,"perWorkflow":[],"perApprover":[],
+             "perPolicy":[{"policy":"refunds","total":1,"approved":0,"rejected":0,"cancelled":0,"pending":1,"timeToDecisionMs":null}]}
+            """;
+        var service = new FakeService()
+            .On("GET /api/approvals/history", """{"items":[],"nextCursor":null}""")
+            .On("GET /api/approvals/statistics", Answer);
+
+        await Run.Async(service, "history", "--automatic", "true");
+        var run = await Run.Async(service, "stats", "--automatic", "false", "--policy", "refunds");
+
+        service.Calls[0].Line.ShouldBe("GET /api/approvals/history?automatic=true&limit=50");
+        service.Calls[1].Line.ShouldBe("GET /api/approvals/statistics?automatic=false&policy=refunds");
+        run.Output.ShouldContain("refunds");
+    }
+
+    [Fact]
     public async Task Statistics_are_printed_with_durations_for_people()
     {
         const string Answer = """

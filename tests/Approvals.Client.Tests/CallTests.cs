@@ -82,6 +82,17 @@ public sealed class CallTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task History_can_leave_out_automatic_approvals()
+    {
+        service.FixedAnswers["/api/approvals/history?automatic=false"] =
+            new JsonObject { ["items"] = new JsonArray(Some.Decided(Some.Pending(), "approved", null)), ["nextCursor"] = null };
+
+        var found = await client.HistoryAsync(new HistoryQuery { Automatic = false }).ToListAsync();
+
+        found.ShouldHaveSingleItem();
+    }
+
+    [Fact]
     public async Task Audit_trail_batch_results_and_statistics_are_read()
     {
         service.FixedAnswers[$"/api/approvals/{id}/audit"] = JsonNode.Parse("""

@@ -156,6 +156,16 @@ class Check(Service):
         auditor = ApprovalsClient(token=os.environ["AUDITOR_TOKEN"])
         self.assertGreaterEqual(auditor.statistics()["revoked"], 1)
 
+    def test_history_and_statistics_filter_automatic_approvals(self) -> None:
+        id = self.revoked()
+        word = self.title.split()[-1]
+        found = gate.client.history(automatic=False, q=word)
+        self.assertEqual([one.id for one in found], [id])
+        self.assertEqual(list(gate.client.history(automatic=True, q=word)), [])
+        auditor = ApprovalsClient(token=os.environ["AUDITOR_TOKEN"])
+        figures = auditor.statistics(automatic=False, policy="unknown")
+        self.assertEqual((figures["total"], figures["perPolicy"]), (0, []))
+
     def test_preview_names_the_approvers_and_stores_nothing(self) -> None:
         preview = gate.preview(self.title, approvers=OPS)
         self.assertEqual(preview.status, "pending")

@@ -2,7 +2,7 @@ import { canonical, contextHash } from "./canonical-json.js";
 import { check } from "./check.js";
 import type {
   AllowanceGrant, Approval, ApprovalChange, ApprovalStatus, AuditEntry, BatchDecision, BatchResult, CreateApproval, GrantedAllowance, HistoryQuery, PendingQuery, Principal,
-  Preview, ResultReport, Statistics,
+  Preview, ResultReport, Statistics, StatisticsQuery,
 } from "./contracts.js";
 import { changesPauseMs, changesSince, DecisionWaits } from "./decision-waits.js";
 import { ApprovalsError } from "./errors.js";
@@ -233,8 +233,8 @@ export class ApprovalsClient {
   }
 
   /** Requires the auditor role. */
-  statistics(period: Pick<HistoryQuery, "from" | "to"> = {}): Promise<Statistics> {
-    return this.exchange.repeat({ path: `/api/approvals/statistics?${parametersOf(period)}` });
+  statistics(query: StatisticsQuery = {}): Promise<Statistics> {
+    return this.exchange.repeat({ path: `/api/approvals/statistics?${parametersOf({ ...query })}` });
   }
 
   /** What happens to the approvals that the caller may read, without an end. The first change is about no approval: who reads one after it misses nothing. */

@@ -408,6 +408,8 @@ export interface HistoryQuery {
   status?: ApprovalStatus | undefined;
   /** Requires server 0.3.0 or later. */
   effectiveStatus?: EffectiveStatus | undefined;
+  /** True for only automatic approvals, and false for all other requests. Requires server 0.6.0 or later. */
+  automatic?: boolean | undefined;
   /** RFC 3339, inclusive. */
   from?: string | undefined;
   /** RFC 3339, exclusive. */
@@ -418,6 +420,11 @@ export interface HistoryQuery {
   tag?: string | undefined;
   priority?: Priority | undefined;
   q?: string | undefined;
+}
+
+export interface StatisticsQuery extends Pick<HistoryQuery, "from" | "to" | "automatic"> {
+  /** The name of a policy. Requires server 0.6.0 or later. */
+  policy?: string | undefined;
 }
 
 export interface Durations {
@@ -438,5 +445,7 @@ export interface Statistics {
   escalationRate: number;
   activeApprovers: number;
   perWorkflow: Record<string, unknown>[];
+  /** Servers before 0.6.0 omit it. */
+  perPolicy?: Record<string, unknown>[];
   perApprover: Record<string, unknown>[];
 }

@@ -98,6 +98,16 @@ test("History and statistics show revocations", async () => {
   assert(statistics.revoked >= 1);
 });
 
+test("History and statistics filter automatic approvals", async () => {
+  const tags = { run: crypto.randomUUID() };
+  const id = await revoked({ tags });
+  assert.deepEqual(await idsOf(gate.client.history({ automatic: false, tag: `run:${tags.run}` })), [id]);
+  assert.deepEqual(await idsOf(gate.client.history({ automatic: true, tag: `run:${tags.run}` })), []);
+  const auditor = new ApprovalsClient({ token: process.env.AUDITOR_TOKEN });
+  const { total, perPolicy } = await auditor.statistics({ automatic: false, policy: "unknown" });
+  assert.deepEqual([total, perPolicy], [0, []]);
+});
+
 test("A context of 8 MB fails without a retry", async (t) => {
   t.mock.method(Backoff.prototype, "next", () => assert.fail("The request was retried."));
   const failure = await refusal(gate.ask("Deploy", { approvers, context: { plan: "x".repeat(8_000_000) } }));

@@ -47,8 +47,12 @@ internal static class ListCommands
         var from = Times.Option("--from", "Show requests decided at or after this time. For example, 7d means seven days ago.");
         var to = Times.Option("--to", "Show requests decided before this time.");
         var approver = new Option<string?>("--approver") { Description = "Show only requests that this principal voted on.", HelpName = "PRINCIPAL" };
+        var automatic = new AutomaticOption();
         var filters = new ListFilters();
-        var command = new Command("history", "List decided requests, most recent first.") { status, effective, from, to, approver };
+        var command = new Command("history", "List decided requests, most recent first.")
+        {
+            status, effective, from, to, approver, automatic.Option,
+        };
         filters.AddTo(command);
         command.SetAction(async (parsed, cancellationToken) =>
         {
@@ -57,7 +61,8 @@ internal static class ListCommands
                 .Add("effectiveStatus", parsed.GetValue(effective))
                 .Add("from", parsed.GetValue(from))
                 .Add("to", parsed.GetValue(to))
-                .Add("approver", parsed.GetValue(approver));
+                .Add("approver", parsed.GetValue(approver))
+                .Add("automatic", automatic.Read(parsed));
             var list = await filters.FindAsync(session.Api(parsed), parsed, List, withWarnings: false, cancellationToken);
             return Print(session, parsed, filters, list, ApprovalView.Decided(list.Page.Items));
         });

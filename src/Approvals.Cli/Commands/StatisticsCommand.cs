@@ -15,10 +15,21 @@ internal static class StatisticsCommand
     {
         var from = Times.Option("--from", "Include requests created at or after this time. For example, 30d means 30 days ago. Default: all time.");
         var to = Times.Option("--to", "Include requests created before this time. Default: now.");
-        var command = new Command("stats", "Show request volume, time to decision and approver activity. Requires the operator or auditor role.") { from, to };
+        var automatic = new AutomaticOption();
+        var policy = new Option<string?>("--policy") { Description = "Filter by policy.", HelpName = "NAME" };
+        policy.Validators.Add(PolicyName.Validate);
+        const string Summary = "Show request volume, time to decision and approver activity. Requires the operator or auditor role.";
+        var command = new Command("stats", Summary) { from, to, automatic.Option, policy };
         command.SetAction(async (parsed, cancellationToken) =>
         {
-            var statistics = await session.Client(parsed).StatisticsAsync(parsed.GetValue(from), parsed.GetValue(to), cancellationToken);
+            var query = new StatisticsQuery
+            {
+                From = parsed.GetValue(from),
+                To = parsed.GetValue(to),
+                Automatic = automatic.Read(parsed),
+                Policy = parsed.GetValue(policy),
+            };
+            var statistics = await session.Client(parsed).QueryStatisticsAsync(query, cancellationToken);
             session.Print(parsed, View(statistics));
             return ExitCodes.Ok;
         });
@@ -39,7 +50,7 @@ internal static class StatisticsCommand
         foreach (var row in statistics.PerApprover)
             approvers.AddRow(Format.Cell(row.Approver), Format.Cell(row.Approved), Format.Cell(row.Rejected), Format.Cell(Duration(row.ResponseMs?.P50)));
 
-        return new Rows(new List<IRenderable>
+        var parts = new List<IRenderable>
         {
             Format.Facts(
                 ("Total", Format.Cell(statistics.Total)),
@@ -50,9 +61,26 @@ internal static class StatisticsCommand
                 ("Timed out", Format.Text(Share(statistics.TimeoutRate))),
                 ("Escalated", Format.Text(Share(statistics.EscalationRate))),
                 ("Other workflows", Unlisted(statistics.Total - statistics.PerWorkflow.Sum(row => row.Total))),
+                ("Other policies", Unlisted(statistics.Total - (statistics.PerPolicy?.Sum(row => row.Total) ?? statistics.Total))),
                 ("Other approvers", Unlisted(statistics.ActiveApprovers - statistics.PerApprover.Count))),
-            Text.Empty, workflows, Text.Empty, approvers,
-        });
+        };
+        if (statistics.PerPolicy is { } policies && policies.Any(row => row.Policy is not null))
+            parts.AddRange([Text.Empty, PolicyTable(policies)]);
+        parts.AddRange([Text.Empty, workflows, Text.Empty, approvers]);
+        return new Rows(parts);
+    }
+
+    private static Table PolicyTable(IReadOnlyList<PolicyStatistics> policies)
+    {
+        var table = Format.Table("Policy", "Total", "Approved", "Rejected", "Cancelled", "Pending", "Median");
+        foreach (var row in policies)
+        {
+            table.AddRow(
+                Format.Cell(row.Policy ?? "(none)"), Format.Cell(row.Total), Format.Cell(row.Approved), Format.Cell(row.Rejected),
+                Format.Cell(row.Cancelled), Format.Cell(row.Pending), Format.Cell(Duration(row.TimeToDecisionMs?.P50)));
+        }
+
+        return table;
     }
 
     /// <summary>Only nothing is 0 %, and only all is 100 %.</summary>

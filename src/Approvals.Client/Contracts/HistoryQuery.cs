@@ -28,6 +28,11 @@ public sealed record HistoryQuery(
     /// <summary>The current state, such as revoked. Servers older than 0.3.0 refuse this filter (400).</summary>
     public EffectiveStatus? EffectiveStatus { get; init; }
 
+    /// <summary>
+    /// True for only the requests that a policy or an allowance approved automatically, and false for all others. Requires server 0.6.0.
+    /// </summary>
+    public bool? Automatic { get; init; }
+
     /// <summary>Called for each approval that is left out because the service cannot read its state; null: they are left out without a word.</summary>
     public Action<UnreadableApproval>? OnUnreadable { get; init; }
 }

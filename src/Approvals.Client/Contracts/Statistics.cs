@@ -26,4 +26,7 @@ public sealed partial record Statistics(
 {
     /// <summary>The number of revoked approvals, which <see cref="ByOutcome"/> counts as approved; null before server 0.3.0.</summary>
     public long? Revoked { get; init; }
+
+    /// <summary>The figures of the 1000 policies with the most requests, the largest first; null before server 0.6.0.</summary>
+    public IReadOnlyList<PolicyStatistics>? PerPolicy { get; init; }
 }

@@ -20,6 +20,7 @@ internal static class Paths
     public static string History(HistoryQuery query, string? cursor) => new Query("api/approvals/history")
         .Add("status", query.Status)
         .Add("effectiveStatus", query.EffectiveStatus)
+        .Add("automatic", query.Automatic)
         .Add("from", query.From)
         .Add("to", query.To)
         .Add("requester", query.Requester)
@@ -33,6 +34,10 @@ internal static class Paths
         .Add("cursor", cursor)
         .ToString();
 
-    public static string Statistics(DateTimeOffset? from, DateTimeOffset? to) =>
-        new Query("api/approvals/statistics").Add("from", from).Add("to", to).ToString();
+    public static string Statistics(StatisticsQuery query) => new Query("api/approvals/statistics")
+        .Add("from", query.From)
+        .Add("to", query.To)
+        .Add("automatic", query.Automatic)
+        .Add("policy", query.Policy)
+        .ToString();
 }

@@ -252,6 +252,7 @@ class AsyncApprovalsClient:
         priority: Optional[Priority] = None,
         q: Optional[str] = None,
         sort: Optional[str] = None,
+        automatic: Optional[bool] = None,
     ) -> AsyncIterator[Approval]:
         items = self._client.history(
             status=status,
@@ -265,6 +266,7 @@ class AsyncApprovalsClient:
             priority=priority,
             q=q,
             sort=sort,
+            automatic=automatic,
         )
         return _iterate(items)
 
@@ -278,9 +280,20 @@ class AsyncApprovalsClient:
         return await self.run(self._client.key_set)
 
     async def statistics(
-        self, since: Optional[str] = None, until: Optional[str] = None
+        self,
+        since: Optional[str] = None,
+        until: Optional[str] = None,
+        *,
+        automatic: Optional[bool] = None,
+        policy: Optional[str] = None,
     ) -> Dict[str, Any]:
-        return await self.run(self._client.statistics, since, until)
+        return await self.run(
+            self._client.statistics,
+            since,
+            until,
+            automatic=automatic,
+            policy=policy,
+        )
 
     async def run(self, call: Callable[..., T], *args: Any, **kw: Any) -> T:
         """Runs a call of the blocking client in one of the threads."""

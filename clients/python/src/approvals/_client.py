@@ -389,10 +389,12 @@ class ApprovalsClient:
         priority: Optional[Priority] = None,
         q: Optional[str] = None,
         sort: Optional[str] = None,
+        automatic: Optional[bool] = None,
     ) -> Iterator[Approval]:
         """The decided approvals that the caller may read, newest first.
 
-        `since` and `until` are times as in RFC 3339.
+        `since` and `until` are times as in RFC 3339. `automatic` selects or
+        leaves out automatic approvals, and requires server 0.6.0.
         """
         return self._pages(
             "history",
@@ -406,6 +408,7 @@ class ApprovalsClient:
             priority=priority,
             q=q,
             sort=sort,
+            automatic=automatic,
         )
 
     def audit(self, id: str) -> List[AuditEntry]:
@@ -424,11 +427,24 @@ class ApprovalsClient:
         return self._exchange.send(call).decode()
 
     def statistics(
-        self, since: Optional[str] = None, until: Optional[str] = None
+        self,
+        since: Optional[str] = None,
+        until: Optional[str] = None,
+        *,
+        automatic: Optional[bool] = None,
+        policy: Optional[str] = None,
     ) -> Dict[str, Any]:
-        """Figures over the approvals that were created in this time."""
-        query = {"from": since, "to": until}
-        call = Call.get("/api/approvals/statistics", **query)
+        """Figures over the approvals that were created in this time.
+
+        `automatic` selects or leaves out automatic approvals, and `policy`
+        selects one policy. Both require server 0.6.0.
+        """
+        call = Call.get(
+            "/api/approvals/statistics",
+            **{"from": since, "to": until},
+            automatic=automatic,
+            policy=policy,
+        )
         answer: Dict[str, Any] = read(self._exchange.send(call))
         return answer
 
