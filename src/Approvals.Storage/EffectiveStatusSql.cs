@@ -7,7 +7,14 @@ namespace Approvals.Storage;
 /// </summary>
 internal static class EffectiveStatusSql
 {
-    public const string IsRevoked = "r.id IN (SELECT approval_id FROM approval_audit_log WHERE type = 'revoked')";
+    public const string RevokedIds = "SELECT approval_id FROM approval_audit_log WHERE type = 'revoked'";
+
+    public const string IsRevoked = $"r.id IN ({RevokedIds})";
+
+    /// <summary>The condition of the index <c>approval_requests_expiring</c>, which has every approval with a time limit.</summary>
+    public const string CanExpire = """
+        r.status = 'approved' AND (r.request LIKE '%"validForMs":%' OR r.request LIKE '%"windowEnd":%')
+        """;
 
     public static string Is(EffectiveStatus status, SqlDialect dialect) => status switch
     {

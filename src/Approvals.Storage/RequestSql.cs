@@ -21,6 +21,9 @@ internal static class RequestSql
           AND (replace({table}.request, '\u0000', '\ufffd')::json ->> 'administration') IS NOT NULL)",
         $"json_extract({table}.request, '$.administration') IS NOT NULL");
 
+    /// <summary>The last eight digits of <c>id</c>, with the same expression as in the index <c>approval_requests_short_id</c>.</summary>
+    public static string ShortId(SqlDialect dialect) => dialect.Either(@"right(CAST(id AS text), 8) COLLATE ""C""", "substr(id, -8)");
+
     /// <summary>The job of the request <c>r</c>, with the same expression as in the index <c>approval_requests_approved</c>.</summary>
     public static string JobOf(SqlDialect dialect) => dialect.Either(
         @"coalesce(replace(r.request, '\u0000', '\ufffd')::json ->> 'jobId', '') COLLATE ""C""",

@@ -26,7 +26,7 @@ internal static class RestoreSql
         """;
 
     /// <summary>Evaluated once per statement, so the journal is not read on a database that was never restored.</summary>
-    private const string AnyRestore = "EXISTS (SELECT 1 FROM incomplete_restores)";
+    public const string AnyRestore = "EXISTS (SELECT 1 FROM incomplete_restores)";
 
     /// <summary>The condition that a ready request was already ready before an incomplete restore.</summary>
     /// <param name="id">The column with the request's ID.</param>

@@ -176,6 +176,7 @@ public static class StorageServices
             options, provider.GetRequiredService<PostgresDatabase>().BreakerOf))
         .AddSingleton<IDeliveryQueue, PostgresDeliveryQueue>()
         .AddSingleton<IRebuild, RevocationIndex>()
+        .AddSingleton<IRebuild, ListIndexes>()
         .AddSingleton<IReconciler, RewindReconciler>()
         .AddSingleton<IDatabaseIntegrity, PostgresIntegrity>()
         .AddSingleton<INodeTable, ClusterNodes>()

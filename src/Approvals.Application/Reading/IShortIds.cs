@@ -4,7 +4,7 @@ namespace Approvals.Application.Reading;
 public interface IShortIds
 {
     /// <summary>Returns at most 20 IDs.</summary>
-    /// <param name="end">Lowercase hexadecimal digits.</param>
+    /// <param name="end">At least eight lowercase hexadecimal digits.</param>
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
     Task<IReadOnlyList<Guid>> FindAsync(string end, CancellationToken cancellationToken);
 }

@@ -47,7 +47,10 @@ internal sealed record Migration(int Version, string Name, string Sql)
         {
             await connection.ExecuteAsync("DELETE FROM completed_setup", null, cancellationToken);
             if (dialect == SqlDialect.Postgres)
-                await RevocationIndex.CreateAsync(connection, cancellationToken);
+            {
+                await RevocationIndex.Index.CreateAsync(connection, cancellationToken);
+                await ListIndexes.CreateAsync(connection, cancellationToken);
+            }
         }
 
         if (isFirstFormat)
@@ -60,7 +63,7 @@ internal sealed record Migration(int Version, string Name, string Sql)
         // Without its index, the check reads the whole audit log. It runs after the index is built,
         // unless the previous server ignored revocations.
         var ignoredRevocations = missing.Exists(migration => migration.Version == RevocationsVersion);
-        if (ignoredRevocations || dialect == SqlDialect.Sqlite || await RevocationIndex.IsValidAsync(connection, cancellationToken))
+        if (ignoredRevocations || dialect == SqlDialect.Sqlite || await RevocationIndex.Index.IsValidAsync(connection, cancellationToken))
             await LostRevocations.RestoreAsync(connection, dialect, cancellationToken);
         await connection.ExecuteAsync(
             """

@@ -10,6 +10,7 @@ internal sealed class UpgradePlan(SqlDatabase database, ISchema schema, IRebuild
 {
     private static readonly UpgradeStep Search = new(SearchRebuild.Name, IsRebuild: true, ["approval_requests"]);
     private static readonly UpgradeStep Revocations = new(RevocationIndex.Name, IsRebuild: true, ["approval_audit_log"]);
+    private static readonly UpgradeStep History = new(ListIndexes.Name, IsRebuild: true, ["approval_requests"]);
 
     private bool IsPostgres => database.Dialect == SqlDialect.Postgres;
 
@@ -25,7 +26,7 @@ internal sealed class UpgradePlan(SqlDatabase database, ISchema schema, IRebuild
         if (missing.Contains(FirstFormat.Name))
         {
             steps.Insert(0, new UpgradeStep(FirstFormat.Name, IsRebuild: false, ["approval_audit_log"]));
-            return IsPostgres ? [.. steps, Revocations] : steps;
+            return IsPostgres ? [.. steps, Revocations, History] : steps;
         }
 
         // A new database has no data.
@@ -38,8 +39,10 @@ internal sealed class UpgradePlan(SqlDatabase database, ISchema schema, IRebuild
                 List<UpgradeStep> all = [.. steps];
                 if (await ReplicaIdentity.IsMissingAsync(connection, database.Dialect, cancellationToken))
                     all.Insert(0, new UpgradeStep(ReplicaIdentity.Name, IsRebuild: false, []));
-                if (IsPostgres && !await RevocationIndex.IsValidAsync(connection, cancellationToken))
+                if (IsPostgres && !await RevocationIndex.Index.IsValidAsync(connection, cancellationToken))
                     all.Add(Revocations);
+                if (IsPostgres && await ListIndexes.FindMissingAsync(connection, cancellationToken) is not null)
+                    all.Add(History);
                 if (isRebuilding || await HasOldWordsAsync(connection, cancellationToken))
                     all.Add(Search);
                 return all;

@@ -51,7 +51,7 @@ public sealed class PostgresUpgradeTests : JournalContract
         var plan = Services.GetRequiredService<IUpgradePlan>();
         var steps = await plan.ReadAsync(default);
         steps[0].Name.ShouldBe("replica identity of approval_search_version");
-        steps.Where(step => step.IsRebuild).Select(step => step.Name).ShouldBe(["revocation index", "search index"]);
+        steps.Where(step => step.IsRebuild).Select(step => step.Name).ShouldBe(["revocation index", "history index", "search index"]);
 
         await Schema.PrepareAsync(default);
         await Services.FinishRebuildsAsync();
@@ -103,6 +103,26 @@ public sealed class PostgresUpgradeTests : JournalContract
         (await reader.HistoryAsync(Some.Ann, cancelled with { EffectiveStatus = EffectiveStatus.Revoked }, default)).Items.ShouldBeEmpty();
         await Eventually.Async(async () => await Index.AdvanceAsync(default) == RebuildStep.Complete);
         (await IndexValidityAsync()).ShouldBe(true);
+    }
+
+    [Fact]
+    public async Task Upgrade_from_0_5_0_leaves_the_history_indexes_to_the_background()
+    {
+        const string Indexes = "SELECT indexdef FROM pg_indexes WHERE tablename = 'approval_requests' ORDER BY indexname";
+        var ofNewDatabase = (await Database.QueryAsync(Indexes)).Select(row => row[0]).ToList();
+        var approval = await CreatedAsync();
+        (await AppendAsync(CommandSteps.Next(approval, await NowAsync(), Some.Cancel()))).ShouldBeTrue();
+        await Schema.RevertAsync(52, allowDataLoss: false, default);
+        var ofRelease = (await Database.QueryAsync(Indexes)).Select(row => row[0]).ToList();
+
+        await Schema.PrepareAsync(default);
+
+        (await Database.QueryAsync(Indexes)).Select(row => row[0]).ShouldBe(ofRelease);
+        ofRelease.Count.ShouldBeLessThan(ofNewDatabase.Count);
+        var byPeople = new HistoryFilter { Limit = 10, IsAutomatic = false };
+        (await Services.GetRequiredService<IApprovalReader>().HistoryAsync(Some.Ann, byPeople, default)).Items.ShouldHaveSingleItem();
+        await Services.FinishRebuildsAsync();
+        (await Database.QueryAsync(Indexes)).Select(row => row[0]).ShouldBe(ofNewDatabase);
     }
 
     private async Task<bool?> IndexValidityAsync() => (bool?)(await Database.QueryAsync(

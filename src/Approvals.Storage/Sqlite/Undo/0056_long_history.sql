@@ -1,0 +1,9 @@
+-- Loses nothing.
+DROP INDEX approval_requests_asked;
+DROP INDEX approval_requests_cause;
+DROP INDEX approval_requests_unapproved;
+DROP INDEX approval_requests_priority;
+DROP INDEX approval_requests_workflow_decided;
+DROP INDEX approval_requests_expiring;
+DROP INDEX approval_requests_short_id;
+DROP TABLE retention_progress;
