@@ -1,4 +1,5 @@
 using Approvals.Application.Reading;
+using Approvals.Domain;
 using Approvals.Domain.Inbox;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Principals;
@@ -10,8 +11,8 @@ namespace Approvals.Storage.Reading;
 /// <summary>The queries for the lists of pending approvals, and of decided approvals by time of decision.</summary>
 internal static class ApprovalLists
 {
-    /// <summary>One query for each range of the list. A later range is read only while the page is not full.</summary>
-    public static IEnumerable<Func<ListPage, ListQuery>> Pending(ListDialect dialect, Caller reader, PendingFilter filter)
+    /// <summary>The ranges of the list. A later range is read only while the page is not full.</summary>
+    public static IReadOnlyList<ListBuilder> Pending(ListDialect dialect, Caller reader, PendingFilter filter)
     {
         if (filter.Mine && AssigneesOf(reader).Count == 0)
             return [];
@@ -21,50 +22,81 @@ internal static class ApprovalLists
             PendingSort.Priority => new SortOrder("created_at", Before: "priority"),
             _ => new SortOrder("deadline"),
         };
-        return KeysetRange.Of(order, filter.After, dialect.NullsComeLast)
-            .Select<KeysetRange, Func<ListPage, ListQuery>>(range => page => Pending(dialect, reader, filter, order, range, page));
+        var ranges = KeysetRange.Of(order, filter.After, dialect.NullsComeLast);
+        return [.. ranges.Select(range => Pending(dialect, reader, filter, order, range))];
     }
 
-    public static IEnumerable<Func<ListPage, ListQuery>> History(ListDialect dialect, Caller reader, HistoryFilter filter)
+    public static ListBuilder History(ListDialect dialect, Caller reader, HistoryFilter filter)
     {
-        var (conditions, names) = Conditions(dialect, reader, filter.Words, filter.Priority, filter.WorkflowId, filter.Requester, filter.Tag, filter.Only);
+        var (conditions, names) = Conditions(dialect, reader, filter.Words, filter.Priority, filter.Requester, filter.Tag, filter.Only);
         MatchPolicy(dialect, conditions, filter.Policy);
         MatchInitiator(dialect, conditions, names, filter.Initiator);
-        if (filter.Cause is { } cause)
-            conditions.And("r.cause = @cause", "cause", EnumNames.Of(cause));
+        MatchDecision(dialect, conditions, filter);
+        if (filter.WorkflowId is not null)
+            conditions.And("r.workflow_id = @workflowId", "workflowId", filter.WorkflowId);
         if (filter.CreatedFrom is { } createdFrom)
             conditions.And("r.created_at >= @createdFrom", "createdFrom", createdFrom);
         if (filter.CreatedTo is { } createdTo)
             conditions.And("r.created_at < @createdTo", "createdTo", createdTo);
+        if (filter.Approver is { } approver)
+        {
+            var votes = $"FROM approval_votes v WHERE v.principal {names.IsPerson(approver, "approver")}";
+            conditions.And($"EXISTS (SELECT 1 {votes} AND v.approval_id = r.id AND v.verdict IN ('approve', 'reject'))");
+            conditions.AddSet($"SELECT v.approval_id {votes}");
+        }
+
+        var list = ByDecision(dialect, filter, conditions);
+        return Visible(list, dialect, reader, names, filter.IsOwn, filter.Initiator, Decided(filter, "r"), Decided(filter, "a"));
+    }
+
+    /// <summary>A list without streams in the order of the history, with the parameters of <see cref="Decided"/>.</summary>
+    public static ListBuilder ByDecision(ListDialect dialect, HistoryFilter filter, SqlConditions conditions)
+    {
+        conditions.Parameters.Add("from", DecidedFrom(filter));
+        conditions.Parameters.Add("to", filter.To);
+        var order = new SortOrder("decided_at", filter.Sort == HistorySort.Oldest ? "ASC" : "DESC");
+        return new ListBuilder(dialect, order, KeysetRange.Of(order, filter.After, dialect.NullsComeLast).Single(), conditions);
+    }
+
+    /// <summary>The period of a filter. It applies to the table whose index is read, so that it limits how much is read.</summary>
+    public static string Decided(HistoryFilter filter, string table) => $"{table}.decided_at IS NOT NULL"
+        + (DecidedFrom(filter) is null ? "" : $" AND {table}.decided_at >= @from")
+        + (filter.To is null ? "" : $" AND {table}.decided_at < @to");
+
+    /// <summary>A request is decided after it is created, so its creation also limits the index range.</summary>
+    private static DateTimeOffset? DecidedFrom(HistoryFilter filter) => filter.From ?? filter.CreatedFrom;
+
+    private static void MatchDecision(ListDialect dialect, SqlConditions conditions, HistoryFilter filter)
+    {
+        if (filter.Cause is { } cause)
+            conditions.And("r.cause = @cause", "cause", EnumNames.Of(cause));
+        if (filter.IsAutomatic is { } isAutomatic)
+            conditions.And(isAutomatic ? AutomaticSql.IsAutomatic : AutomaticSql.IsDecidedOtherwise);
         if (filter.Status is { } status)
             conditions.And("r.status = @status", "status", EnumNames.Of(status));
         if (filter.EffectiveStatus is { } effective)
             conditions.And(EffectiveStatusSql.Is(effective, dialect.Sql));
-        if (filter.Approver is { } approver)
-            conditions.And($"EXISTS (SELECT 1 FROM approval_votes v WHERE v.principal {names.IsPerson(approver, "approver")} AND v.approval_id = r.id AND v.verdict IN ('approve', 'reject'))");
-        // A request is decided after it is created, so its creation also limits the index range.
-        var from = filter.From ?? filter.CreatedFrom;
-        conditions.Parameters.Add("from", from);
-        conditions.Parameters.Add("to", filter.To);
-        var order = new SortOrder("decided_at", filter.Sort == HistorySort.Oldest ? "ASC" : "DESC");
-        var list = new ListBuilder(dialect, order, KeysetRange.Of(order, filter.After, dialect.NullsComeLast).Single(), conditions);
-        return [Visible(list, dialect, reader, names, filter.IsOwn, filter.Initiator, Decided("r"), Decided("a")).Page];
-
-        // These conditions are on the table whose index is read, so that the time range limits how much is read.
-        string Decided(string table) => $"{table}.decided_at IS NOT NULL"
-            + (from is null ? "" : $" AND {table}.decided_at >= @from")
-            + (filter.To is null ? "" : $" AND {table}.decided_at < @to");
+        if (filter.EffectiveStatus == EffectiveStatus.Revoked)
+            conditions.AddSet(EffectiveStatusSql.RevokedIds);
     }
 
-    private static ListQuery Pending(ListDialect dialect, Caller reader, PendingFilter filter, SortOrder order, KeysetRange range, ListPage page)
+    private static ListBuilder Pending(ListDialect dialect, Caller reader, PendingFilter filter, SortOrder order, KeysetRange range)
     {
-        var (conditions, names) = Conditions(dialect, reader, filter.Words, filter.Priority, filter.WorkflowId, filter.Requester, filter.Tag, filter.Only);
+        var (conditions, names) = Conditions(dialect, reader, filter.Words, filter.Priority, filter.Requester, filter.Tag, filter.Only);
         MatchPolicy(dialect, conditions, filter.Policy);
         MatchInitiator(dialect, conditions, names, filter.Initiator);
+        if (filter.WorkflowId is not null)
+        {
+            // The index of a workflow includes its history, so it is read only as a set, which has a limit.
+            conditions.And($"{dialect.Unindexed("r.workflow_id")} = @workflowId", "workflowId", filter.WorkflowId);
+            conditions.AddSet("SELECT id FROM approval_requests WHERE workflow_id = @workflowId");
+        }
+
         var list = new ListBuilder(dialect, order, range, conditions) { Parts = PartsOf(filter) };
         if (filter.Mine)
-            return list.Assigned(AssigneesOf(reader), WaitsFor(dialect, reader, names)).Page(page);
-        return Visible(list, dialect, reader, names, filter.IsOwn, filter.Initiator, "r.status = 'pending'", "a.open", "NOT a.open AND a.decided_at IS NULL").Page(page);
+            return list.Assigned(AssigneesOf(reader), WaitsFor(dialect, reader, names));
+        string[] assigned = ["a.open", "NOT a.open AND a.decided_at IS NULL"];
+        return Visible(list, dialect, reader, names, filter.IsOwn, filter.Initiator, "r.status = 'pending'", assigned);
     }
 
     /// <summary>The approvals that wait for the vote of an approver.</summary>
@@ -97,7 +129,9 @@ internal static class ApprovalLists
     /// <param name="isOwn">True for only the requests that the reader created or initiated.</param>
     /// <param name="condition">The condition on <c>approval_requests r</c>.</param>
     /// <param name="assigned">The same condition on <c>approval_assignees a</c>, in one part for each index.</param>
-    private static ListBuilder Visible(ListBuilder list, ListDialect dialect, Caller reader, ReaderNames names, bool isOwn, Principal? initiator, string condition, params string[] assigned)
+    public static ListBuilder Visible(
+        ListBuilder list, ListDialect dialect, Caller reader, ReaderNames names, bool isOwn, Principal? initiator, string condition,
+        params string[] assigned)
     {
         if (reader.Run is { } run)
         {
@@ -147,43 +181,43 @@ internal static class ApprovalLists
 
     /// <summary>The filters that every list has, on <c>approval_requests r</c>.</summary>
     private static (SqlConditions Conditions, ReaderNames Names) Conditions(
-        ListDialect dialect, Caller reader, IReadOnlyList<string> words, Priority? priority, string? workflowId, Principal? requester,
-        string? tag, IReadOnlyList<Guid>? only)
+        ListDialect dialect, Caller reader, IReadOnlyList<string> words, Priority? priority, Principal? requester, string? tag,
+        IReadOnlyList<Guid>? only)
     {
         var conditions = new SqlConditions();
         var names = new ReaderNames(reader, dialect, conditions.Parameters);
         if (only is not null)
-            conditions.And($"r.id {dialect.Sql.In("@only")}", "only", only.ToArray());
+            conditions.LimitTo(only);
         if (priority is { } urgency)
             conditions.And("r.priority = @priority", "priority", (int)urgency);
-        if (workflowId is not null)
-            conditions.And("r.workflow_id = @workflowId", "workflowId", workflowId);
         if (requester is not null)
             conditions.And($"r.requester {names.IsPerson(requester, "requester")}");
         if (tag is not null)
             dialect.MatchTag(conditions, tag);
-        // A word that is an id finds by the primary key, so the index of words needs no entry of its own for every approval.
-        var ids = words.Select(SearchWords.IdIn).OfType<Guid>().Distinct().ToArray();
-        if (ids.Length == 1)
-            conditions.And($"r.id {dialect.Sql.In("@named")}", "named", ids);
+        // An ID is found by the primary key, so the search index needs no entry for it.
+        var ids = words.Select(SearchWords.IdIn).OfType<Guid>().ToList();
+        foreach (var id in ids)
+            conditions.LimitTo([id]);
         var prefixes = words.Where(word => SearchWords.IdIn(word) is null).SelectMany(SearchWords.Prefixes).Distinct(StringComparer.Ordinal).ToList();
         if (prefixes.Count > 0)
-            dialect.MatchWords(conditions, prefixes, within: !reader.ReadsEverything);
-        if ((words.Count > 0 && prefixes.Count + ids.Length == 0) || ids.Length > 1)
-            conditions.And("1 = 0");
+            dialect.MatchWords(conditions, prefixes);
+        if (words.Count > 0 && prefixes.Count + ids.Count == 0)
+            conditions.LimitTo([]);
         return (conditions, names);
     }
 
-    /// <summary>The expression is that of the index <c>approval_requests_policy</c>, because a database finds an index only by the same expression.</summary>
+    /// <summary>Uses the expression of the index <c>approval_requests_policy</c>, because a database finds the index only by it.</summary>
+    public static string HasPolicy(ListDialect dialect, string parameter) => dialect.Sql.Either(
+        postgres: $$"""
+        r.request LIKE '%"policy":{%'
+          AND (replace(r.request, '\u0000', '\ufffd')::json -> 'policy' ->> 'name') COLLATE "C" = {{parameter}}
+        """,
+        sqlite: $"json_extract(r.request, '$.policy.name') = {parameter}");
+
     private static void MatchPolicy(ListDialect dialect, SqlConditions conditions, string? policy)
     {
-        if (policy is null)
-            return;
-        conditions.And(
-            dialect.Sql.Either(
-                """r.request LIKE '%"policy":{%' AND (replace(r.request, '\u0000', '\ufffd')::json -> 'policy' ->> 'name') COLLATE "C" = @policy""",
-                "json_extract(r.request, '$.policy.name') = @policy"),
-            "policy", policy);
+        if (policy is not null)
+            conditions.And(HasPolicy(dialect, "@policy"), "policy", policy);
     }
 
     /// <summary>A user who creates a request is its initiator, although the request stores none.</summary>

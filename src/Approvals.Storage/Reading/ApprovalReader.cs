@@ -45,14 +45,13 @@ internal sealed class ApprovalReader(SqlDatabase database, IJournal journal, Tim
     public async Task<ApprovalList> PendingAsync(Caller reader, PendingFilter filter, CancellationToken cancellationToken)
     {
         var page = await PageAsync(
-            filter.Limit, filter.Only, filter.Words, filter.IsBulk, dialect => ApprovalLists.Pending(dialect, reader, filter), cancellationToken);
+            reader, filter.Limit, filter.Only, filter.Words, filter.IsBulk, search => search.PendingAsync(filter), cancellationToken);
         var current = freezes.Current;
         return page with { Items = [.. page.Items.Select(item => item.Under(current))] };
     }
 
     public Task<ApprovalList> HistoryAsync(Caller reader, HistoryFilter filter, CancellationToken cancellationToken) =>
-        PageAsync(
-            filter.Limit, filter.Only, filter.Words, filter.IsBulk, dialect => ApprovalLists.History(dialect, reader, filter), cancellationToken);
+        PageAsync(reader, filter.Limit, filter.Only, filter.Words, filter.IsBulk, search => search.HistoryAsync(filter), cancellationToken);
 
     public async Task<Approval?> ApprovedBeforeAsync(Approval approval, Caller reader, CancellationToken cancellationToken) =>
         approval.Request.WorkflowId is not { } workflowId ? null : await database.Lists.ReadAsync(
@@ -91,8 +90,8 @@ internal sealed class ApprovalReader(SqlDatabase database, IJournal journal, Tim
             new { ids = ids.ToArray() }, row => (Id: row.GetGuid(0), Row: JournalRows.Read(row)), cancellationToken))
         .ToLookup(found => found.Id, found => found.Row);
 
-    public Task<StatisticsReport> StatisticsAsync(DateTimeOffset? from, DateTimeOffset? to, CancellationToken cancellationToken) =>
-        ApprovalStatistics.ReadAsync(database, from, to, cancellationToken);
+    public Task<StatisticsReport> StatisticsAsync(StatisticsFilter filter, CancellationToken cancellationToken) =>
+        ApprovalStatistics.ReadAsync(database, filter, cancellationToken);
 
     public async Task<IReadOnlyDictionary<Guid, int>> VersionsAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellationToken) =>
         (await database.Lists.QueryAsync(
@@ -133,11 +132,12 @@ internal sealed class ApprovalReader(SqlDatabase database, IJournal journal, Tim
 
     /// <param name="only">Whoever names approvals gets all of them on one page, because one that is missing there counts as gone.</param>
     private Task<ApprovalList> PageAsync(
+        Caller reader,
         int limit,
         IReadOnlyList<Guid>? only,
         IReadOnlyList<string> words,
         bool isBulk,
-        Func<ListDialect, IEnumerable<Func<ListPage, ListQuery>>> list,
+        Func<ListSearch, Task> fill,
         CancellationToken cancellationToken) =>
         (isBulk ? database.Exports : database.Lists).ReadAsync(async connection =>
         {
@@ -145,14 +145,7 @@ internal sealed class ApprovalReader(SqlDatabase database, IJournal journal, Tim
             // Read before the page, because the rebuild can finish in between.
             var isIncomplete = words.Count > 0 && await SearchIndexState.IsIncompleteAsync(connection, cancellationToken);
             var page = new ListPage(limit, only is null ? ListPage.MaxSize : long.MaxValue);
-            foreach (var next in list(new ListDialect(connection)))
-            {
-                var query = next(page);
-                await page.AddAsync(connection.StreamAsync(query.Sql, query.Parameters, query.Read, cancellationToken));
-                if (page.IsFull)
-                    break;
-            }
-
+            await fill(new ListSearch(connection, reader, page, cancellationToken));
             var found = page.ToList();
             var items = await WithUsesAndRestoresAsync(connection, found.Items, cancellationToken);
             return found with { Items = items, IsSearchIncomplete = isIncomplete };

@@ -5,14 +5,11 @@ using Microsoft.Data.Sqlite;
 
 namespace Approvals.Storage.Reading;
 
-/// <summary>What differs between the databases in a list. SQLite plans without knowing how common a word or tag is, so matches are counted first.</summary>
+/// <summary>What differs between the databases in a list.</summary>
 internal sealed class ListDialect(DbConnection connection)
 {
     /// <summary>SQLite accepts at most 500 terms in one UNION. With more streams than this, the list is sorted instead of merged.</summary>
     private const int MostMerged = 200;
-
-    /// <summary>On SQLite up to this many approvals are found through their word or tag. If it is more common, each candidate is checked for it.</summary>
-    private const int MostFetched = 1000;
 
     /// <summary>A key with this many colons is not found, because each place where a key may end is a search of its own.</summary>
     private const int MostTagKeys = 10;
@@ -48,31 +45,30 @@ internal sealed class ListDialect(DbConnection connection)
             var (i, name, value) = (matches.Count, tag[..colon], tag[(colon + 1)..]);
             conditions.Parameters.Add($"tag{i}", isSqlite ? name : JsonSerializer.Serialize(new Dictionary<string, string>(StringComparer.Ordinal) { [name] = value }));
             conditions.Parameters.Add($"value{i}", value);
-            matches.Add(isSqlite ? $"t.name = @tag{i} AND t.value = @value{i}" : $"r.tags @> CAST(@tag{i} AS jsonb)");
+            matches.Add(isSqlite ? $"t.name = @tag{i} AND t.value = @value{i}" : $"r.tags @> {Opaque($"@tag{i}", "jsonb")}");
         }
 
         var match = $"({string.Join(" OR ", matches)})";
         if (isSqlite)
-            CountAndMatch(conditions, "approval_tags", "t", match);
-        else
-            conditions.And(match);
+        {
+            MatchRows(conditions, "approval_tags", "t", match);
+            return;
+        }
+
+        conditions.And(match);
+        AddGinSet(conditions, $"SELECT r.id FROM approval_requests r WHERE {match}");
     }
 
     /// <summary>Adds the condition that the approvals <c>r</c> contain, for each of these words, a word that begins with it.</summary>
-    /// <param name="within">
-    /// True when the reader has few rows compared with those that the words may find. Then PostgreSQL checks each row of the reader by itself: with EXISTS the
-    /// planner can begin with the words, and a scalar subquery does not allow that.
-    /// </param>
-    public void MatchWords(SqlConditions conditions, IReadOnlyList<string> words, bool within)
+    public void MatchWords(SqlConditions conditions, IReadOnlyList<string> words)
     {
         if (!isSqlite)
         {
+            // Unlike EXISTS, a scalar subquery makes the planner check each row, instead of starting from all matches of the words.
             conditions.And(
-                within
-                    ? "(SELECT s.words @@ CAST(@words AS tsquery) FROM approval_search s WHERE s.approval_id = r.id)"
-                    : "EXISTS (SELECT 1 FROM approval_search s WHERE s.approval_id = r.id AND s.words @@ CAST(@words AS tsquery))",
-                "words",
-                string.Join(" & ", words.Select(word => $"'{Quoted(word)}':*")));
+                "(SELECT s.words @@ CAST(@words AS tsquery) FROM approval_search s WHERE s.approval_id = r.id)",
+                "words", string.Join(" & ", words.Select(word => $"'{Quoted(word)}':*")));
+            AddGinSet(conditions, $"SELECT approval_id FROM approval_search WHERE words @@ {Opaque("@words", "tsquery")}");
             return;
         }
 
@@ -81,9 +77,34 @@ internal sealed class ListDialect(DbConnection connection)
             conditions.Parameters.Add($"word{i}", words[i]);
             // The greatest code point is not a character, so it ends the range of the words with this prefix.
             conditions.Parameters.Add($"wordEnd{i}", words[i] + "\U0010FFFF");
-            CountAndMatch(conditions, "approval_search", "s", $"s.word >= @word{i} AND s.word < @wordEnd{i}");
+            MatchRows(conditions, "approval_search", "s", $"s.word >= @word{i} AND s.word < @wordEnd{i}");
         }
     }
+
+    /// <summary>
+    /// The rows <c>r</c> of <c>approval_requests</c> with the IDs in an array, each read by its primary key. <c>item.rowid</c> is the
+    /// position in the array.
+    /// </summary>
+    public string RequestsAmong(string ids) => Sql.Either(
+        postgres: $"""
+        unnest({ids}) WITH ORDINALITY AS item (value, rowid)
+        CROSS JOIN LATERAL (SELECT * FROM approval_requests c WHERE c.id = item.value OFFSET 0) r
+        """,
+        sqlite: $"json_each({ids}) AS item CROSS JOIN approval_requests r ON r.id = item.value");
+
+    /// <summary>The condition that the approval <c>r</c> has a row <c>a</c> for one of the principals that meets a condition.</summary>
+    public string IsAssigned(IReadOnlyList<string> principals, string condition, DynamicParameters parameters)
+    {
+        parameters.Add("principals", principals.ToArray());
+        // For EXISTS, PostgreSQL could read all rows of the principals into a hash table.
+        return $"""
+            (SELECT 1 FROM approval_assignees a
+              WHERE a.approval_id = r.id AND {Unindexed("a.principal")} {Sql.In("@principals")} AND {condition} LIMIT 1) IS NOT NULL
+            """;
+    }
+
+    /// <summary>Keeps SQLite from searching an index for this column. PostgreSQL decides by its statistics.</summary>
+    public string Unindexed(string column) => isSqlite ? "+" + column : column;
 
     /// <summary>The rows of <paramref name="stream"/> for all principals. It gets the beginning of its SELECT, and the condition for the rows <c>a</c> of one.</summary>
     /// <param name="parts">See <see cref="ListBuilder.Parts"/>.</param>
@@ -107,12 +128,19 @@ internal sealed class ListDialect(DbConnection connection)
     /// <summary>Inside quotes only the quote and the backslash have a meaning in a <c>tsquery</c>.</summary>
     private static string Quoted(string word) => word.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("'", "''", StringComparison.Ordinal);
 
-    private void CountAndMatch(SqlConditions conditions, string table, string alias, string match)
+    /// <summary>Hides a value from PostgreSQL's planner, which then uses the index. It assumes that any prefix is common.</summary>
+    private static string Opaque(string parameter, string type) => $"(SELECT CAST({parameter} AS {type}))";
+
+    /// <summary>Makes PostgreSQL plan for all rows. With a limit, it would scan the table in the hope of early matches.</summary>
+    private static void AddGinSet(SqlConditions conditions, string query)
     {
-        var count = connection.ExecuteScalar<long>(
-            $"SELECT count(*) FROM (SELECT 1 FROM {table} {alias} WHERE {match} LIMIT {MostFetched + 1})", conditions.Parameters);
-        conditions.And(count <= MostFetched
-            ? $"r.id IN (SELECT {alias}.approval_id FROM {table} {alias} WHERE {match})"
-            : $"EXISTS (SELECT 1 FROM {table} {alias} WHERE {alias}.approval_id = r.id AND {match})");
+        conditions.AddSet($"WITH found AS MATERIALIZED ({query}) SELECT * FROM found");
+        conditions.HasSlowSet = true;
+    }
+
+    private static void MatchRows(SqlConditions conditions, string table, string alias, string match)
+    {
+        conditions.And($"(SELECT 1 FROM {table} {alias} WHERE {alias}.approval_id = r.id AND {match}) IS NOT NULL");
+        conditions.AddSet($"SELECT {alias}.approval_id FROM {table} {alias} WHERE {match}");
     }
 }

@@ -14,13 +14,15 @@ internal sealed class ReaderNames
 
     private readonly DynamicParameters parameters;
 
+    private readonly string[] all;
+
     /// <summary>Names that somebody else had before, with the times when they were the reader's.</summary>
     private readonly List<string> reused = [];
 
     public ReaderNames(Caller reader, ListDialect dialect, DynamicParameters parameters)
     {
         (this.reader, this.dialect, this.parameters) = (reader, dialect, parameters);
-        string[] all = [.. (reader.Person?.Names ?? []).Select(held => held.Name.Text).Prepend(reader.Self.Text).Distinct(StringComparer.Ordinal)];
+        all = [.. (reader.Person?.Names ?? []).Select(held => held.Name.Text).Prepend(reader.Self.Text).Distinct(StringComparer.Ordinal)];
         (IsSelf, var value) = all is [var only] ? ("= @self", (object)only) : (dialect.Sql.In("@self"), all);
         parameters.Add("self", value);
         Requesters = reader.Person is { } person ? [.. RequestersOf(person, parameters).DefaultIfEmpty("1 = 0")] : ["r.requester = @self"];
@@ -46,6 +48,9 @@ internal sealed class ReaderNames
         parameters.Add(parameter, person.Text);
         return "= @" + parameter;
     }
+
+    /// <summary>The names that <see cref="IsPerson"/> matches.</summary>
+    public IReadOnlyList<string> NamesOf(Principal person) => reader.Is(person) ? all : [person.Text];
 
     /// <summary>The reader has neither voted on the rows <c>a</c>, nor delegated the vote, under any name.</summary>
     public string HasNotVoted => $"NOT EXISTS (SELECT 1 FROM approval_votes v WHERE v.principal {IsSelf} AND v.approval_id = a.approval_id)";

@@ -43,7 +43,8 @@ public sealed class InboxPlanTests : IAsyncLifetime
         foreach (var (sort, index) in ((PendingSort, string)[])
             [(PendingSort.Deadline, "approval_assignees_open"), (PendingSort.Created, "approval_assignees_open_priority"), (PendingSort.Priority, "approval_assignees_open_priority")])
         {
-            var statement = ApprovalLists.Pending(new ListDialect(connection), LargeGroup.Caller, LargeGroup.Filter(sort)).ShouldHaveSingleItem()(new ListPage(49));
+            var statement = ApprovalLists.Pending(new ListDialect(connection), LargeGroup.Caller, LargeGroup.Filter(sort))
+                .ShouldHaveSingleItem().Page(new ListPage(49));
             var plan = string.Join('\n', await connection.QueryAsync<string>("EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF) " + statement.Sql, statement.Parameters));
             plan.ShouldContain($"using {index} on");
             plan.ShouldNotContain("Seq Scan", Case.Insensitive, plan);

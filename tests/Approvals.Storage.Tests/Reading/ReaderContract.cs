@@ -70,6 +70,11 @@ public abstract class ReaderContract(SeededDatabase seeded, ITestOutputHelper ou
             await ShouldListHistory(caller, AnyDecided() with { Requester = Principal.Service("ci"), Priority = Priority.Normal });
             await ShouldListHistory(caller, AnyDecided() with { WorkflowId = "production-deployment", Tag = "team:payments" });
             await ShouldListHistory(caller, AnyDecided() with { Words = ["data", "pay"] });
+            await ShouldListHistory(caller, AnyDecided() with { Words = ["de"], Sort = HistorySort.Oldest });
+            await ShouldListHistory(caller, AnyDecided() with { IsAutomatic = true });
+            await ShouldListHistory(caller, AnyDecided() with { IsAutomatic = false, Priority = Priority.High });
+            await ShouldListHistory(caller, AnyDecided() with { Cause = Cause.Votes, CreatedTo = at[at.Count / 2] });
+            await ShouldListHistory(caller, AnyDecided() with { Cause = Cause.Cancel });
             await ShouldListHistory(caller, AnyDecided() with { Sort = HistorySort.Oldest });
             await ShouldListHistory(caller, AnyDecided() with { Sort = HistorySort.Oldest, From = at[at.Count / 3], To = at[at.Count / 2], Status = ApprovalStatus.Approved });
         }
@@ -152,7 +157,8 @@ public abstract class ReaderContract(SeededDatabase seeded, ITestOutputHelper ou
         foreach (var (from, to) in spans)
         {
             var expected = ReferenceStatistics.Of(All.Where(approval => !(approval.CreatedAt < from) && !(approval.CreatedAt >= to)).ToList());
-            ReferenceStatistics.Text(await Reader.StatisticsAsync(from, to, default)).ShouldBe(ReferenceStatistics.Text(expected));
+            var report = await Reader.StatisticsAsync(new() { From = from, To = to }, default);
+            ReferenceStatistics.Text(report).ShouldBe(ReferenceStatistics.Text(expected));
         }
     }
 

@@ -31,6 +31,9 @@ internal static class ReferenceLists
             .Where(approval => filter.Status is null || ApprovalView.StatusOf(approval) == filter.Status)
             .Where(approval => filter.From is null || approval.Decision.At >= filter.From)
             .Where(approval => filter.To is null || approval.Decision.At < filter.To)
+            .Where(approval => filter.CreatedTo is null || approval.CreatedAt < filter.CreatedTo)
+            .Where(approval => filter.Cause is null || approval.Decision.Cause == filter.Cause)
+            .Where(approval => filter.IsAutomatic is null || IsAutomatic(approval) == filter.IsAutomatic)
             .Where(approval => filter.Approver is null || approval.VoteOf(filter.Approver) is not null)
             .OrderByDescending(approval => approval.Decision.At)
             .ThenByDescending(approval => approval.Id.ToString(), StringComparer.Ordinal)];
@@ -38,6 +41,9 @@ internal static class ReferenceLists
             found.Reverse();
         return found;
     }
+
+    private static bool IsAutomatic(Approval.Decided approval) =>
+        approval.Decision is { Outcome: Outcome.Approved, Cause: Cause.Auto or Cause.Allowance };
 
     private static bool WaitsFor(Approval approval, Caller caller) =>
         caller.Is(Roles.Approver)

@@ -35,10 +35,10 @@ public sealed class RunPlanTests
         var run = new Caller(Principal.Service("ci"), [], Roles.Requester) { Run = "1234" };
         var lists = Enum.GetValues<PendingSort>()
             .SelectMany(sort => ApprovalLists.Pending(dialect, run, new PendingFilter { Limit = 50, Sort = sort }))
-            .Concat(ApprovalLists.History(dialect, run, new HistoryFilter { Limit = 50 }))
-            .Concat(ApprovalLists.History(dialect, run, new HistoryFilter { Limit = 50, Requester = run.Self }));
+            .Append(ApprovalLists.History(dialect, run, new HistoryFilter { Limit = 50 }))
+            .Append(ApprovalLists.History(dialect, run, new HistoryFilter { Limit = 50, Requester = run.Self }));
 
-        foreach (var query in lists.Select(list => list(new ListPage(50))))
+        foreach (var query in lists.Select(list => list.Page(new ListPage(50))))
         {
             var lines = await connection.QueryAsync<string>("EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF) " + query.Sql, query.Parameters);
             var plan = string.Join('\n', lines);

@@ -20,7 +20,7 @@ public sealed class SqliteInboxPlanTests
         await connection.OpenAsync();
         foreach (var query in ApprovalLists.Pending(new ListDialect(connection), LargeGroup.Caller, LargeGroup.Filter(sort)))
         {
-            var statement = query(new ListPage(49));
+            var statement = query.Page(new ListPage(49));
             var plan = await connection.QueryAsync("EXPLAIN QUERY PLAN " + statement.Sql, statement.Parameters, row => row.GetString(3), default);
             var steps = plan.Where(step => step.Contains("approval_assignees", StringComparison.Ordinal)).ToList();
             steps.ShouldNotBeEmpty();

@@ -1,0 +1,114 @@
+using System.Data.Common;
+using Approvals.Application.Reading;
+using Approvals.Domain.Principals;
+
+namespace Approvals.Storage.Reading;
+
+/// <summary>
+/// Fills a page without scanning the history, in the same way on both databases. Neither planner knows how many approvals match a word or
+/// are visible to a reader, so this class reads a limited part of each index, and checks only the best candidates.
+/// </summary>
+internal sealed class ListSearch(DbConnection connection, Caller reader, ListPage page, CancellationToken cancellationToken)
+{
+    /// <summary>The number of candidates that a step checks for each row that is still missing, or compared with the step before.</summary>
+    private const int Growth = 4;
+
+    private const int Steps = 3;
+    private const int SmallestWindow = 64;
+
+    /// <summary>A word, tag or voter with up to this many approvals is always looked up through its index.</summary>
+    private const int SmallSet = 2000;
+
+    /// <summary>Up to this many pending approvals are checked one by one.</summary>
+    private const int FewPending = 1000;
+
+    private readonly ListDialect dialect = new(connection);
+
+    public async Task PendingAsync(PendingFilter filter)
+    {
+        var ranges = ApprovalLists.Pending(dialect, reader, filter);
+        if (ranges.Count == 0)
+            return;
+        var filters = ranges[0].Filters;
+        var needsSet = filters.Ids is null && filters.Sets.Count > 0 && await AreManyPendingAsync();
+        var candidates = needsSet ? await FindSetAsync(filters, SmallSet) : null;
+        foreach (var range in ranges)
+        {
+            await AddAsync(candidates is null ? range.Page(page) : range.PageAmong(candidates, isSorted: false, page));
+            if (page.IsFull)
+                return;
+        }
+    }
+
+    public async Task HistoryAsync(HistoryFilter filter)
+    {
+        var list = ApprovalLists.History(dialect, reader, filter);
+        var indexes = new HistoryIndexes(dialect, reader, filter);
+        var hasChoice = list.Filters.Ids is null && (list.Filters.Sets.Count > 0 || indexes.NarrowsTheList);
+        var size = Math.Max(SmallestWindow, Growth * page.Missing);
+        for (var step = 1; hasChoice && step <= Steps; step++, size *= Growth)
+        {
+            var window = await SparsestWindowAsync(indexes, size, filter.Sort);
+            var missingBefore = page.Missing;
+            await AddAsync(list.PageAmong([.. window.Select(key => key.Id)], isSorted: true, page));
+            if (page.IsFull || window.Count < size)
+                return;
+
+            filter = filter with { After = window[^1] };
+            list = ApprovalLists.History(dialect, reader, filter);
+            indexes = new HistoryIndexes(dialect, reader, filter);
+            // If this step has filled half of the page, the next one is cheaper than a slow set.
+            var skipsSets = list.Filters.HasSlowSet && step < Steps && missingBefore - page.Missing >= page.Missing;
+            if (!skipsSets && await FindSetAsync(list.Filters, Math.Max(SmallSet, 2 * Growth * size)) is { } candidates)
+            {
+                await AddAsync(list.PageAmong(candidates, isSorted: false, page));
+                return;
+            }
+        }
+
+        // No index is selective. One statement reads the rest, so that the time limit of a statement applies.
+        await AddAsync(list.Page(page));
+    }
+
+    /// <summary>The next entries of the index that ends first, or else of the index in which they cover the longest time.</summary>
+    private async Task<IReadOnlyList<PageKey>> SparsestWindowAsync(HistoryIndexes indexes, int size, HistorySort sort)
+    {
+        List<IReadOnlyList<PageKey>> windows = [];
+        foreach (var index in indexes.All)
+        {
+            var (sql, parameters) = index.Keys(size);
+            var window = await connection.QueryAsync(
+                sql, parameters, row => new PageKey(row.Time(1), null, row.GetGuid(0)), cancellationToken);
+            if (window.Count < size)
+                return window;
+            windows.Add(window);
+        }
+
+        return sort == HistorySort.Oldest ? windows.MaxBy(window => window[^1].Time)! : windows.MinBy(window => window[^1].Time)!;
+    }
+
+    /// <summary>The IDs of the first set that has at most <paramref name="most"/> entries; null if every set is larger.</summary>
+    private async Task<HashSet<Guid>?> FindSetAsync(SqlConditions filters, int most)
+    {
+        filters.Parameters.Add("setLimit", most + 1);
+        foreach (var set in filters.Sets)
+        {
+            var ids = await connection.QueryAsync($"{set} LIMIT @setLimit", filters.Parameters, row => row.GetGuid(0), cancellationToken);
+            if (ids.Count <= most)
+                return [.. ids];
+        }
+
+        return null;
+    }
+
+    private async Task<bool> AreManyPendingAsync()
+    {
+        var beyond = await connection.QueryAsync(
+            $"SELECT 1 FROM approval_requests WHERE status = 'pending' ORDER BY deadline, id LIMIT 1 OFFSET {FewPending}",
+            null, row => row.GetInt32(0), cancellationToken);
+        return beyond.Count > 0;
+    }
+
+    private Task AddAsync(ListQuery query) =>
+        page.AddAsync(connection.StreamAsync(query.Sql, query.Parameters, query.Read, cancellationToken));
+}
