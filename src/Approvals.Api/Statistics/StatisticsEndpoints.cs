@@ -7,7 +7,6 @@ using Approvals.Http.Answers;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
 using Approvals.Http.OpenApi;
-using Approvals.Http.Queries;
 
 namespace Approvals.Api.Statistics;
 
@@ -31,24 +30,5 @@ internal static class StatisticsEndpoints
             // Not 503, because programs repeat a request that was answered with it, and each repeat would take the database as long.
             throw ProblemException.Invalid("from", "The statistics query timed out. Choose a shorter time range. If that also times out, the database is busy, so try again later.");
         }
-    }
-}
-
-/// <summary>The query string of a statistics report.</summary>
-public sealed record StatisticsQuery(StatisticsFilter Filter)
-{
-    public static ValueTask<StatisticsQuery> BindAsync(HttpContext context)
-    {
-        var query = new QueryReader(context.Request);
-        var (from, to) = query.Span();
-        var filter = new StatisticsFilter
-        {
-            From = from,
-            To = to,
-            IsAutomatic = query.OptionalFlag("automatic"),
-            Policy = query.Text("policy"),
-        };
-        query.ThrowIfInvalid();
-        return ValueTask.FromResult(new StatisticsQuery(filter));
     }
 }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 using Approvals.Application.Statistics;
 
@@ -19,7 +20,7 @@ internal sealed class StatisticsSql(SqlDialect dialect, StatisticsFilter filter)
         policy = filter.Policy,
     };
 
-    /// <summary>Returns a <see cref="FigureRow"/> for each group of requests or votes.</summary>
+    /// <summary>Returns the rows for a <see cref="ReportBuilder"/>.</summary>
     public string Report() => new StringBuilder(Template)
         .Replace("/*firstName*/", source.NameAfter("''"))
         .Replace("/*nextName*/", source.NameAfter("names.name"))
@@ -27,7 +28,7 @@ internal sealed class StatisticsSql(SqlDialect dialect, StatisticsFilter filter)
         .Replace("/*selected*/", string.Join("\nUNION ALL\n", source.Created().Select(part => Selected(part.Source, part.Policy))))
         .Replace("/*matching*/", Matching())
         .Replace("/*responseMs*/", MillisecondsUntil("v.at"))
-        .Replace("/*durations*/", dialect.Either(PostgresDurations(), SqliteDurations()))
+        .Replace("/*maxRows*/", ReportBuilder.MaxRows.ToString(CultureInfo.InvariantCulture))
         .Replace("/*isRevoked*/", EffectiveStatusSql.IsRevoked)
         .ToString();
 
@@ -39,27 +40,6 @@ internal sealed class StatisticsSql(SqlDialect dialect, StatisticsFilter filter)
         FROM {source.Decided()}
         GROUP BY 1 ORDER BY 1
         """;
-
-    /// <summary>Interpolates as <c>percentile_cont</c> does, so that even the last digit is the same.</summary>
-    private static string PostgresDurations()
-    {
-        return $"approval_durations(average, ARRAY[{Percentile("p50")}, {Percentile("p95")}])";
-
-        static string Percentile(string name) => $"{name}_low + ({name}_position - floor({name}_position)) * ({name}_high - {name}_low)";
-    }
-
-    private static string SqliteDurations()
-    {
-        return $"json_object('average', {Rounded("average")}, 'p50', {Rounded(Percentile("p50"))}, 'p95', {Rounded(Percentile("p95"))})";
-
-        static string Percentile(string name) => $"""
-            {name}_low * (1 - ({name}_position - CAST({name}_position AS integer)))
-              + {name}_high * (1 - (CAST({name}_position AS integer) + 1 - {name}_position))
-            """;
-
-        // SQLite would write 17 digits, which show rounding errors, such as 223.59999999999988.
-        static string Rounded(string number) => $"json(CASE WHEN average IS NOT NULL THEN printf('%!.15g', {number}) END)";
-    }
 
     /// <summary>For an automatic approval, the first case saves reading the columns that are stored after the request.</summary>
     private string Selected(string requests, string policy) => $"""
