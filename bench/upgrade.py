@@ -20,6 +20,7 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 SIGNING_KEY = uuid.uuid4().hex
+ALL_ROLES = ("requester", "approver", "auditor", "operator")
 ORIGINALS = 400
 TABLES = [
     "approval_requests", "approval_audit_log", "approval_assignees",
@@ -43,12 +44,13 @@ def until(condition: Callable[[], object], pause: float = 0.25) -> None:
         time.sleep(pause)
 
 
-def token(name: str, groups: Sequence[str] = ()) -> str:
+def token(
+        name: str, groups: Sequence[str] = (),
+        roles: Sequence[str] = ALL_ROLES) -> str:
     def encode(data: bytes) -> bytes:
         return base64.urlsafe_b64encode(data).rstrip(b"=")
 
-    roles = ["requester", "approver", "auditor", "operator"]
-    claims = {"sub": name, "roles": roles, "groups": list(groups),
+    claims = {"sub": name, "roles": list(roles), "groups": list(groups),
               "exp": int(time.time()) + 3600}
     signed = b".".join(
         encode(json.dumps(part).encode())
