@@ -76,7 +76,7 @@ internal sealed class SilentQuorum
 
         List<SilentPlaces> taken = [];
         var earlier = approval.SilentStages?.Places ?? [];
-        foreach (var alike in needed.GroupBy(approver => string.Join(',', approver.Rules), StringComparer.Ordinal))
+        foreach (var alike in needed.GroupBy(approver => (string.Join(',', approver.Rules), approver.Weight)))
         {
             var substitutes = silent.Where(other => other.CanReplace(alike.First())).Select(other => other.Keys[0]);
             var places = new SilentPlaces(alike.Count(), [.. substitutes]);
@@ -120,6 +120,9 @@ internal sealed class SilentQuorum
     {
         public List<int> Rules { get; } = [.. Votes.SelectMany(rules => rules).Order()];
 
-        public bool CanReplace(SilentApprover other) => Votes.Count >= other.Votes.Count && other.Rules.TrueForAll(Rules.Contains);
+        /// <summary>The most places that this person can fill.</summary>
+        public int Weight => Votes.Count(rules => rules.Count > 0);
+
+        public bool CanReplace(SilentApprover other) => Weight >= other.Weight && other.Rules.TrueForAll(Rules.Contains);
     }
 }

@@ -19,4 +19,14 @@ public sealed class SilenceModelTests
         foreach (var situation in SilenceOracle.Situations)
             seen.Count(name => name == situation).ShouldBeGreaterThan(histories / 200, situation);
     }
+
+    /// <summary>In this history, a delegate is silent for one rule in their own right, and could fill another only by delegation.</summary>
+    [Fact]
+    public void Silence_does_not_share_a_delegated_right() =>
+        new SilentHistory(new Random(448796764)).Run().ShouldContain(SilenceOracle.RejectedForShortage);
+
+    /// <summary>In this history, a delegate and an approver pass a stage that shares votes, and the next stage asks anyone.</summary>
+    [Fact]
+    public void Silence_of_a_delegate_in_a_stage_that_shares_votes_does_not_count_again() =>
+        new SilentHistory(new Random(448810440)).Run().ShouldContain(SilenceOracle.RejectedForReuse);
 }

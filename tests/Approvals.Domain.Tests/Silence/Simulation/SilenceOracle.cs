@@ -11,21 +11,26 @@ namespace Approvals.Domain.Tests.Silence.Simulation;
 /// Judges timeouts by a ledger of who could have rejected at each moment, and tries every assignment of people to places. It uses neither
 /// the evidence nor the product's quorum.
 /// </summary>
-internal sealed class SilenceOracle(ApprovalRequest request)
+/// <param name="callers">Each person's current groups.</param>
+internal sealed class SilenceOracle(ApprovalRequest request, IReadOnlyDictionary<Principal, Caller> callers)
 {
+    public const string RejectedForShortage = "too few people could have rejected";
+    public const string RejectedForReuse = "enough people were silent only if one of them counted twice";
+
     private const string Passed = "a stage passed by silence";
     private const string PassedAgain = "a second stage passed by silence";
     private const string PassedDespiteChange = "a stage passed although something changed in its final period";
     private const string PassedUndisturbed = "a stage had to pass";
     private const string EndedWithVote = "a vote approved the request after silence";
-    private const string RejectedForShortage = "too few people could have rejected";
-    private const string RejectedForReuse = "enough people were silent only if one of them counted twice";
 
     public static readonly string[] Situations =
         [Passed, PassedAgain, PassedDespiteChange, PassedUndisturbed, EndedWithVote, RejectedForShortage, RejectedForReuse];
 
     private readonly List<ApprovalEvent.VoteCast> votes = [];
     private readonly List<Principal> joined = [];
+
+    /// <summary>The principals that each voter held in their own right when they voted.</summary>
+    private readonly Dictionary<Principal, List<Principal>> ownAtVote = [];
 
     /// <summary>For each closed stage, the people who could count for it.</summary>
     private readonly List<List<Candidate>> closed = [];
@@ -60,12 +65,17 @@ internal sealed class SilenceOracle(ApprovalRequest request)
     /// <param name="rejections">The rejections that would be accepted during this step. There are none during an outage.</param>
     public void Observe(List<ApprovalEvent.VoteCast> rejections)
     {
-        var able = rejections.ConvertAll(vote => new Candidate(vote.By, RulesFor(vote), IsSilent: true));
+        var able = rejections.ConvertAll(
+            vote => new Candidate(vote.By, RulesFor(vote.Principals), RulesFor(OwnOf(vote.By)), IsSilent: true));
         silent =
         [
             .. from before in silent ?? able
                join current in able on before.Name equals current.Name
-               select before with { Rules = [.. before.Rules.Intersect(current.Rules)] },
+               select before with
+               {
+                   Rules = [.. before.Rules.Intersect(current.Rules)],
+                   OwnRules = [.. before.OwnRules.Intersect(current.OwnRules)],
+               },
         ];
     }
 
@@ -90,6 +100,7 @@ internal sealed class SilenceOracle(ApprovalRequest request)
                 break;
             case ApprovalEvent.VoteCast vote:
                 votes.Add(vote);
+                ownAtVote[vote.By] = OwnOf(vote.By);
                 break;
             case ApprovalEvent.VoteRetracted retracted:
                 votes.RemoveAll(vote => vote.By == retracted.By);
@@ -169,39 +180,56 @@ internal sealed class SilenceOracle(ApprovalRequest request)
     [
         .. votes.Where(vote => vote.Verdict == Verdict.Approve)
             .Where(vote => vote.Stage == closed.Count || (OpenStage.ShareVotes && vote.OnBehalfOf is null))
-            .Select(vote => new Candidate(vote.By, RulesFor(vote), IsSilent: false)),
+            .Select(vote => new Candidate(vote.By, RulesFor(vote.Principals), RulesFor(ownAtVote[vote.By]), IsSilent: false)),
     ];
 
-    private List<Rule> RulesFor(ApprovalEvent.VoteCast vote)
+    private List<Principal> OwnOf(Principal person) => [person, .. callers[person].Groups];
+
+    private List<Rule> RulesFor(IReadOnlyList<Principal> principals)
     {
-        var hasJoined = !OpenStage.IsMandatory && joined.Intersect(vote.Principals).Any();
-        return [.. OpenStage.Rules.Where(rule => hasJoined || rule.From.Count == 0 || rule.From.Intersect(vote.Principals).Any())];
+        var hasJoined = !OpenStage.IsMandatory && joined.Intersect(principals).Any();
+        return [.. OpenStage.Rules.Where(rule => hasJoined || rule.From.Count == 0 || rule.From.Intersect(principals).Any())];
     }
 
     private bool CanFillOpenStage(List<Candidate> candidates) => CanFill([.. closed, candidates], closed.Count, []);
 
     private bool CanFill(List<List<Candidate>> stages) => CanFill(stages, 0, []);
 
-    /// <summary>A person fills one place per request. In a stage that shares votes, a person can fill one more place per rule.</summary>
+    /// <summary>
+    /// A person fills one place per request. In a stage that shares votes, a person can fill one more place per rule, but a delegated
+    /// right is never shared: a person who uses it fills only one place in that stage.
+    /// </summary>
     private bool CanFill(List<List<Candidate>> stages, int index, List<Principal> used)
     {
         if (index == stages.Count)
             return true;
         var stage = request.Stages[index];
-        return (stage.AnyOf ?? [stage.Rules]).Any(rules => Fill(rules, [], used));
+        return (stage.AnyOf ?? [stage.Rules]).Any(rules => Fill(rules, [], []));
 
-        bool Fill(IReadOnlyList<Rule> rules, List<Principal> inRule, List<Principal> taken)
+        bool Fill(IReadOnlyList<Rule> rules, List<Principal> inRule, List<(Principal Name, bool IsOwn)> inStage)
         {
             if (rules.Count == 0)
-                return CanFill(stages, index + 1, taken);
+                return CanFill(stages, index + 1, [.. used, .. inStage.Select(place => place.Name)]);
             if (inRule.Count == rules[0].Min)
-                return Fill([.. rules.Skip(1)], [], taken);
-            var excluded = stage.ShareVotes ? inRule : taken;
-            return stages[index].Where(candidate => candidate.Rules.Contains(rules[0]) && !excluded.Contains(candidate.Name))
-                .Any(candidate => Fill(rules, [.. inRule, candidate.Name], [.. taken, candidate.Name]));
+                return Fill([.. rules.Skip(1)], [], inStage);
+            return stages[index].Where(candidate => candidate.Rules.Contains(rules[0]) && IsFree(candidate))
+                .Any(candidate => Fill(rules, [.. inRule, candidate.Name], [.. inStage, (candidate.Name, IsOwn(candidate))]));
+
+            bool IsOwn(Candidate candidate) => candidate.OwnRules.Contains(rules[0]);
+
+            bool IsFree(Candidate candidate)
+            {
+                var places = inStage.FindAll(place => place.Name == candidate.Name);
+                if (!stage.ShareVotes)
+                    return places.Count == 0 && !used.Contains(candidate.Name);
+                if (inRule.Contains(candidate.Name))
+                    return false;
+                return places.Count == 0 || (IsOwn(candidate) && places.TrueForAll(place => place.IsOwn));
+            }
         }
     }
 
     /// <summary>A person who has approved a stage or was silent in it, and the rules for which the person counts.</summary>
-    private sealed record Candidate(Principal Name, List<Rule> Rules, bool IsSilent);
+    /// <param name="OwnRules">The rules for which the person counts without a delegation.</param>
+    private sealed record Candidate(Principal Name, List<Rule> Rules, List<Rule> OwnRules, bool IsSilent);
 }

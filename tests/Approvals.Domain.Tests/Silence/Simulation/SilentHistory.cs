@@ -37,7 +37,7 @@ internal sealed class SilentHistory
         }
 
         var request = RandomSilentRequests.Next(random);
-        oracle = new SilenceOracle(request);
+        oracle = new SilenceOracle(request, callers);
         approval = Decider.Decide(Id, null, Create(request, by: callers[Rita.Self]), now).After!;
     }
 
