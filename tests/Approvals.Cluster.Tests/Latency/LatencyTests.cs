@@ -35,7 +35,17 @@ public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper outpu
 
     public Task InitializeAsync() => shared.MendAsync();
 
-    public Task DisposeAsync() => Task.CompletedTask;
+    /// <summary>A failure often shows only a refused connection, so the output says why nodes have exited.</summary>
+    public Task DisposeAsync()
+    {
+        foreach (var node in cluster.Nodes)
+        {
+            foreach (var reason in node.Host.Endings.Append(node.Host.Crash).OfType<string>())
+                output.WriteLine($"Node {node.Number} has exited during this test or an earlier one: {reason}");
+        }
+
+        return Task.CompletedTask;
+    }
 
     [Theory]
     [InlineData(true)]
