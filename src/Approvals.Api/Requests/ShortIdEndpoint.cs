@@ -1,4 +1,5 @@
 using Approvals.Application.Reading;
+using Approvals.Domain.Search;
 using Approvals.Http.Answers;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
@@ -18,7 +19,7 @@ internal static class ShortIdEndpoint
     private static async Task<JsonAnswer<IdList>> Find(HttpContext context, IShortIds ids, IApprovalReader reader)
     {
         var end = context.Request.Query[Parameter].ToString().ToLowerInvariant();
-        if (end.Length is < 8 or > 12 || !end.All(char.IsAsciiHexDigit))
+        if (!SearchWords.IsShortId(end))
             throw ProblemException.Invalid($"{Parameter} must be 8 to 12 hexadecimal digits.");
         List<Guid> readable = [];
         foreach (var id in await ids.FindAsync(end, context.RequestAborted))

@@ -93,6 +93,9 @@ public static class SearchWords
     /// <summary>The id of an approval that a searched word is, or with which it ends, as the address of its page does; null when it names none.</summary>
     public static Guid? IdIn(string word) => word.Length >= IdLength && Guid.TryParseExact(word[^IdLength..], "D", out var id) ? id : null;
 
+    /// <summary>True if the word can be the end of an ID, as the CLI shows it.</summary>
+    public static bool IsShortId(string word) => word.Length is >= 8 and <= 12 && word.All(char.IsAsciiHexDigit);
+
     private static IEnumerable<string> HighlightedValues(ApprovalRequest request)
     {
         if (request.Highlights is not { Count: > 0 } highlights)

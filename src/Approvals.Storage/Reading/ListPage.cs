@@ -19,6 +19,8 @@ internal sealed class ListPage(int limit, long maxSize = ListPage.MaxSize)
     /// <summary>How many rows the next query has to find: one more than the page can have, because that row shows that there is a next page.</summary>
     public int Missing => limit + 1 - rows.Count;
 
+    public bool IsEmpty => rows.Count == 0;
+
     public long Left => maxSize - size;
 
     public async Task AddAsync(IAsyncEnumerable<ListedApproval> found)

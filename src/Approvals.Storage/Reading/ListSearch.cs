@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Approvals.Application.Reading;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Search;
 
 namespace Approvals.Storage.Reading;
 
@@ -26,6 +27,29 @@ internal sealed class ListSearch(DbConnection connection, Caller reader, ListPag
 
     public async Task PendingAsync(PendingFilter filter)
     {
+        await AddPendingAsync(filter);
+        if (await FindShortIdAsync(filter.Words, filter.Only) is { } ids)
+            await AddPendingAsync(filter with { Words = [], Only = ids });
+    }
+
+    public async Task HistoryAsync(HistoryFilter filter)
+    {
+        await AddHistoryAsync(filter);
+        if (await FindShortIdAsync(filter.Words, filter.Only) is { } ids)
+            await AddHistoryAsync(filter with { Words = [], Only = ids });
+    }
+
+    /// <summary>A word that matches no text can be a short ID. Text comes first, because a commit hash looks the same.</summary>
+    private async Task<IReadOnlyList<Guid>?> FindShortIdAsync(IReadOnlyList<string> words, IReadOnlyList<Guid>? only)
+    {
+        if (!page.IsEmpty || words.Count != 1 || !SearchWords.IsShortId(words[0]))
+            return null;
+        var ids = await ShortIds.FindAsync(connection, dialect.Sql, words[0], cancellationToken);
+        return only is null ? ids : [.. ids.Intersect(only)];
+    }
+
+    private async Task AddPendingAsync(PendingFilter filter)
+    {
         var ranges = ApprovalLists.Pending(dialect, reader, filter);
         if (ranges.Count == 0)
             return;
@@ -40,12 +64,14 @@ internal sealed class ListSearch(DbConnection connection, Caller reader, ListPag
         }
     }
 
-    public async Task HistoryAsync(HistoryFilter filter)
+    private async Task AddHistoryAsync(HistoryFilter filter)
     {
         var list = ApprovalLists.History(dialect, reader, filter);
         var indexes = new HistoryIndexes(dialect, reader, filter);
         var hasChoice = list.Filters.Ids is null && (list.Filters.Sets.Count > 0 || indexes.NarrowsTheList);
         var size = Math.Max(SmallestWindow, Growth * page.Missing);
+        if (hasChoice && !list.Filters.HasSlowSet && await TryAddSetAsync(list, size))
+            return;
         for (var step = 1; hasChoice && step <= Steps; step++, size *= Growth)
         {
             var window = await SparsestWindowAsync(indexes, size, filter.Sort);
@@ -59,15 +85,21 @@ internal sealed class ListSearch(DbConnection connection, Caller reader, ListPag
             indexes = new HistoryIndexes(dialect, reader, filter);
             // If this step has filled half of the page, the next one is cheaper than a slow set.
             var skipsSets = list.Filters.HasSlowSet && step < Steps && missingBefore - page.Missing >= page.Missing;
-            if (!skipsSets && await FindSetAsync(list.Filters, Math.Max(SmallSet, 2 * Growth * size)) is { } candidates)
-            {
-                await AddAsync(list.PageAmong(candidates, isSorted: false, page));
+            if (!skipsSets && await TryAddSetAsync(list, Math.Max(SmallSet, 2 * Growth * size)))
                 return;
-            }
         }
 
         // No index is selective. One statement reads the rest, so that the time limit of a statement applies.
         await AddAsync(list.Page(page));
+    }
+
+    /// <summary>Completes the page from a set that has at most <paramref name="most"/> entries. Returns false if there is none.</summary>
+    private async Task<bool> TryAddSetAsync(ListBuilder list, int most)
+    {
+        if (await FindSetAsync(list.Filters, most) is not { } candidates)
+            return false;
+        await AddAsync(list.PageAmong(candidates, isSorted: false, page));
+        return true;
     }
 
     /// <summary>The next entries of the index that ends first, or else of the index in which they cover the longest time.</summary>

@@ -169,8 +169,7 @@ public sealed record HistoryView
     private static Dictionary<string, bool> DateKinds { get; } = new(StringComparer.Ordinal) { ["decided"] = false, ["created"] = true };
 
     /// <summary>True for a full ID, a link that ends with one, and a short ID as the CLI shows it.</summary>
-    private static bool IsId(string word) =>
-        SearchWords.IdIn(word) is not null || (word.Length is >= 8 and <= 12 && word.All(char.IsAsciiHexDigit));
+    private static bool IsId(string word) => SearchWords.IdIn(word) is not null || SearchWords.IsShortId(word);
 
     private static DateOnly? DayOf(DateTimeOffset? at) => at is { } time ? DateOnly.FromDateTime(time.UtcDateTime) : null;
 

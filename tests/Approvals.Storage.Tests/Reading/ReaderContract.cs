@@ -92,6 +92,23 @@ public abstract class ReaderContract(SeededDatabase seeded, ITestOutputHelper ou
     }
 
     [Fact]
+    public async Task Search_finds_a_short_id_only_for_those_who_may_read_the_approval()
+    {
+        var auditor = new Caller(Principal.User("aud"), [], Roles.Auditor);
+        var stranger = new Caller(Principal.User("stranger"), [], Roles.Requester);
+        var pending = All.OfType<Approval.Pending>().First().Id;
+        var decided = All.OfType<Approval.Decided>().First().Id;
+        var inbox = AnyPending(mine: false) with { Words = [pending.ToString()[^8..]] };
+        var history = AnyDecided() with { Words = [decided.ToString()[^12..]] };
+
+        (await Reader.PendingAsync(auditor, inbox, default)).Items.ShouldHaveSingleItem().Id.ShouldBe(pending);
+        (await Reader.HistoryAsync(auditor, history, default)).Items.ShouldHaveSingleItem().Id.ShouldBe(decided);
+        (await Reader.HistoryAsync(auditor, history with { Only = [pending] }, default)).Items.ShouldBeEmpty();
+        (await Reader.PendingAsync(stranger, inbox, default)).Items.ShouldBeEmpty();
+        (await Reader.HistoryAsync(stranger, history, default)).Items.ShouldBeEmpty();
+    }
+
+    [Fact]
     public async Task Lists_work_for_a_caller_in_hundreds_of_groups()
     {
         var caller = new Caller(
