@@ -22,7 +22,8 @@ FILTERS = [
     "", "automatic=false", "automatic=true", "own=true", "cause=votes",
     "cause=timeout", "status=rejected", "status=approved",
     "effectiveStatus=expired", "effectiveStatus=revoked", "priority=critical",
-    "workflowId=deploy-1", "policy=deploy", "requester=user:ci@example.com",
+    "workflowId=deploy-1", "policy=deploy",
+    "requester=user:author2@example.com",
     "initiator=user:author1@example.com", "approver=user:voter1@example.com",
     "tag=team:team-1", f"to={MIDDLE}", f"createdTo={MIDDLE}", "q=zebra",
     "q=unicorn",
@@ -84,9 +85,9 @@ def kilobytes_of(
 
 
 def measure_lists(server: Server, database: Sqlite | Postgres) -> list[int]:
-    """The lower of two counts, because background jobs also read."""
+    """The lowest of four counts, because background jobs also read."""
     return [
-        min(kilobytes_of(server, database, reader, path) for _ in range(2))
+        min(kilobytes_of(server, database, reader, path) for _ in range(4))
         for reader, path in LISTS]
 
 

@@ -22,12 +22,12 @@ def ask_people(server: Server, number: int) -> None:
         "title": f"Deploy checkout 2.{number}.0 to production",
         "description": "Fixes the zebra report." if number == 1 else None,
         "workflowId": f"deploy-{number % 2}",
-        "initiator": f"user:author{number % 5}@example.com",
         "priority": "critical" if number % 10 == 3 else "normal",
         "tags": {"team": f"team-{number % 5}"},
         "context": {"build": number},
     }
-    request = server.write("/api/approvals", body, "ci@example.com", [])
+    author = f"author{number % 4}@example.com"
+    request = server.write("/api/approvals", body, author, [])
     action = {0: "reject", 5: "cancel"}.get(number % 10, "approve")
     status, answer = server.send(
         "POST", f"/api/approvals/{request['id']}/{action}",
@@ -39,7 +39,7 @@ def ask_people(server: Server, number: int) -> None:
 
 def create_originals(server: Server, database: Sqlite | Postgres) -> None:
     policy = {
-        "requesters": ["user:ci@example.com"],
+        "requesters": [f"user:author{n}@example.com" for n in range(4)],
         "stages": [{"rules": [{"from": ["group:developers"], "min": 1}]}],
         "validForMs": 1000,
     }
