@@ -16,8 +16,8 @@ internal sealed class ListIndexes(SqlDatabase database) : IRebuild
     private static readonly ConcurrentIndex[] All =
     [
         On("asked", $"({Order}) WHERE {Unqualified(AutomaticSql.WasAsked)}"),
-        On("cause", $"(cause, {Order}) WHERE decided_at IS NOT NULL AND cause <> 'votes'"),
-        On("unapproved", $"(status, {Order}) WHERE decided_at IS NOT NULL AND status <> 'approved'"),
+        On("cause", $"""(cause COLLATE "C", {Order}) WHERE decided_at IS NOT NULL AND cause <> 'votes'"""),
+        On("unapproved", $"""(status COLLATE "C", {Order}) WHERE decided_at IS NOT NULL AND status <> 'approved'"""),
         On("priority", $"(priority, {Order}) WHERE decided_at IS NOT NULL AND priority <> 1"),
         On("workflow_decided", $"(workflow_id, {Order}) WHERE decided_at IS NOT NULL AND workflow_id IS NOT NULL"),
         On("expiring", $"({Order}) WHERE {Unqualified(EffectiveStatusSql.CanExpire)}"),

@@ -62,7 +62,7 @@ internal sealed class HistoryIndexes
     }
 
     private void AddUnapproved(string status) =>
-        AddEqual("r.status <> 'approved' AND r.status = @value", status, "approval_requests_unapproved");
+        AddEqual($"r.status <> 'approved' AND {Bytewise("r.status")} = @value", status, "approval_requests_unapproved");
 
     private void AddCause()
     {
@@ -78,7 +78,10 @@ internal sealed class HistoryIndexes
     {
         var list = Add().List;
         foreach (var cause in causes)
-            list.Requests($"{Decided("r")} AND r.cause <> 'votes' AND r.cause = '{EnumNames.Of(cause)}'", "approval_requests_cause");
+        {
+            var isCause = $"{Bytewise("r.cause")} = '{EnumNames.Of(cause)}'";
+            list.Requests($"{Decided("r")} AND r.cause <> 'votes' AND {isCause}", "approval_requests_cause");
+        }
     }
 
     private void AddLabels()
@@ -142,6 +145,9 @@ internal sealed class HistoryIndexes
         lists.Add(list);
         return (list, new ReaderNames(reader, dialect, conditions.Parameters));
     }
+
+    /// <summary>The indexes compare bytes, so that a new version of a language's collation cannot damage them.</summary>
+    private string Bytewise(string column) => dialect.Sql.Either($"{column} COLLATE \"C\"", column);
 
     private string Decided(string table) => ApprovalLists.Decided(filter, table);
 }
