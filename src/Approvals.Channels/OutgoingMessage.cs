@@ -4,6 +4,7 @@ using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Silence;
 using Approvals.Facts.Notices;
+using Approvals.Facts.Summary;
 
 namespace Approvals.Channels;
 
@@ -111,4 +112,7 @@ public sealed record OutgoingMessage
     public string? Problem => Event != NotificationKind.Undelivered ? null
         : IsAboutLostVote ? "An approver can no longer vote"
         : "A notification could not be delivered";
+
+    /// <summary>The state of the request in words.</summary>
+    public RequestSummary Summarize() => new(Approval, Now);
 }

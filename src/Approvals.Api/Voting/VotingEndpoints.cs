@@ -11,6 +11,7 @@ using Approvals.Domain.Preferences;
 using Approvals.Domain.Silence;
 using Approvals.Facts;
 using Approvals.Facts.Offers;
+using Approvals.Facts.Summary;
 using Approvals.Http.Answers;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
@@ -67,7 +68,9 @@ internal static class VotingEndpoints
         var aborted = request.Context.RequestAborted;
         var notices = await reading.ReadAsync(approval, request.Caller, aborted);
         var content = ContentView.Of(new RequestContent(approval.Request, notices, Markdown.Split, TimeZoneInfo.Utc, aborted));
-        var atDeadline = SilenceRule.AppliesTo(approval) ? ForecastText.Of(await forecasts.FindAsync(approval, aborted)) : null;
+        var atDeadline = SilenceRule.AppliesTo(approval)
+            ? new RequestSummary(approval, approval.UpdatedAt).AtDeadline(await forecasts.FindAsync(approval, aborted)).ToString()
+            : null;
         return JsonAnswer.Of(content with { AtDeadline = atDeadline });
     }
 

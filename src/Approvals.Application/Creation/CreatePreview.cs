@@ -4,7 +4,6 @@ using Approvals.Domain.Holds;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Routing;
-using Approvals.Facts.Notices;
 
 namespace Approvals.Application.Creation;
 
@@ -33,9 +32,9 @@ public sealed record CreatePreview(ApprovalStatus Status, Cause? Cause, string? 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Hold? Hold { get; init; }
 
-    /// <summary>For the text about <see cref="Hold"/> on a page.</summary>
+    /// <summary>The request as it would be stored, which a page describes.</summary>
     [JsonIgnore]
-    public HoldLimits? HoldLimits { get; init; }
+    public Approval? Created { get; init; }
 
     /// <summary>The preview of a new approval.</summary>
     public static CreatePreview Of(Approval created)
@@ -44,7 +43,7 @@ public sealed record CreatePreview(ApprovalStatus Status, Cause? Cause, string? 
         return new(ApprovalView.StatusOf(created), decision?.Cause, decision?.Reason, created.Request.Stages, created.Request.Policy)
         {
             Hold = created.HoldAt(created.CreatedAt),
-            HoldLimits = HoldLimits.Of(created, created.CreatedAt),
+            Created = created,
             Routing = StageRoutingView.Of(created),
             SkippedStages = SkippedStageView.Of(created),
             Unchecked = UncheckedRule.ReasonsOf(created.Request),

@@ -2,10 +2,11 @@ using System.Text.RegularExpressions;
 using Approvals.Channels.Formatting;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
+using Approvals.Facts.Summary;
 
 namespace Approvals.Channels.GitHub;
 
-/// <summary>Tells a decision at GitHub, which reads Markdown in comments.</summary>
+/// <summary>Formats a decision for GitHub, which reads Markdown in comments.</summary>
 internal static partial class DecisionText
 {
     private const int MostNames = 3;
@@ -15,7 +16,7 @@ internal static partial class DecisionText
     public static string Comment(Approval.Decided approval, bool counts, string? page)
     {
         var (said, link) = (Sentence(approval, counts, name => Code(name, Principal.MaxName)), page is null ? "" : "\n" + page);
-        return (approval.Revocation?.Reason ?? approval.Decision.Reason) is { Length: > 0 } reason
+        return SummaryOf(approval).Reason?.ToText(NameOf) is { } reason
             ? $"{said}: {Code(reason, DeploymentReview.LongestComment - said.Length - link.Length - 2)}{link}"
             : said + link;
     }
@@ -25,20 +26,13 @@ internal static partial class DecisionText
 
     private static string Sentence(Approval.Decided approval, bool counts, Func<string, string> quote)
     {
-        var decision = approval.Decision;
-        if (approval.Revocation is { } revocation)
-            return $"The approval was revoked by {quote(NameOf(revocation.By))}";
-        if (decision.Outcome == Outcome.Approved && !counts)
+        if (approval is { Decision.Outcome: Outcome.Approved, Revocation: null } && !counts)
             return $"The approval expired at {approval.ValidUntil:yyyy-MM-dd HH:mm} UTC. Re-run the workflow to request a new one";
-        if (decision.By is [var actor] && ServerNames.ActsOnRequests(actor))
-            return $"{decision.Outcome} automatically";
-        var names = decision.By.Take(MostNames).Select(person => quote(NameOf(person))).ToList();
-        if (names.Count == 0)
-            return $"{decision.Outcome} ({decision.Cause.ToString().ToLowerInvariant()})";
-        var more = decision.By.Count > MostNames ? $" and {decision.By.Count - MostNames} more" : "";
-        var silence = decision.FollowsSilence() ? " after an earlier stage passed by timeout" : "";
-        return $"{decision.Outcome} by {string.Join(", ", names)}{more}{silence}";
+        return SummaryOf(approval).Text.ToText(person => quote(NameOf(person)));
     }
+
+    private static DecisionSummary SummaryOf(Approval.Decided approval) =>
+        approval.Revocation is { } revocation ? DecisionSummary.Of(revocation) : DecisionSummary.Of(approval, MostNames);
 
     /// <summary>Without the domain of a mail address, because everybody can read the comments of a public repository.</summary>
     private static string NameOf(Principal person) => person.Name.Split('@') is [{ Length: > 0 } name, ..] ? name : person.Name;

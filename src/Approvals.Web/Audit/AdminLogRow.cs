@@ -1,6 +1,7 @@
 using Approvals.Application.Audit;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Principals;
+using Approvals.Facts.Summary;
 using Approvals.Web.Components;
 using Approvals.Web.NamedPolicies;
 

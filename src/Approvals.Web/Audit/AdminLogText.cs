@@ -1,5 +1,6 @@
 using Approvals.Application.Audit;
 using Approvals.Domain.Audit;
+using Approvals.Facts.Summary;
 using Approvals.Web.Components;
 
 namespace Approvals.Web.Audit;

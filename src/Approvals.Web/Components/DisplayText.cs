@@ -1,5 +1,6 @@
 using System.Globalization;
 using Approvals.Domain.Json;
+using Approvals.Facts.Summary;
 
 namespace Approvals.Web.Components;
 
@@ -8,7 +9,7 @@ namespace Approvals.Web.Components;
 /// </summary>
 internal static class DisplayText
 {
-    public const int MaxListed = 6;
+    public const int MaxListed = Sentence.MaxListed;
 
     /// <summary>A duration in one unit, rounded down: <c>3 min</c>, <c>2 h</c>, <c>5 days</c>. Days are used from 48 hours on.</summary>
     public static string Span(TimeSpan span) => span switch

@@ -1,6 +1,7 @@
 using Approvals.Domain.Conditions;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
+using Approvals.Facts.Summary;
 
 namespace Approvals.Web.Components;
 

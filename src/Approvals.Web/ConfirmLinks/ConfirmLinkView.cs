@@ -1,9 +1,9 @@
 using Approvals.Channels.Formatting;
 using Approvals.Common.Text;
 using Approvals.Domain;
-using Approvals.Domain.Holds;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Silence;
+using Approvals.Facts.Summary;
 using Approvals.Http.Errors;
 using Approvals.Web.Components;
 using Approvals.Web.Offers;
@@ -52,7 +52,7 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
     /// <summary>The Yes or No answers of a form that had no effect, by the names of their fields.</summary>
     public IReadOnlyDictionary<string, string> Answers { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
-    public Hold? Hold { get; init; }
+    public RequestSummary? Summary { get; init; }
 
     public string? SignInUrl { get; init; }
 
@@ -74,8 +74,9 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
     {
         var approve = actions.Approve;
         var view = ApprovalView.Of(approval, now);
-        var outcome = OutcomePreview.AtDeadline(view, forecast);
-        var deadline = approval.Deadline is { } end
+        var summary = new RequestSummary(approval, now);
+        var outcome = summary.AtDeadline(forecast);
+        var deadline = summary.NeedsVotes && approval.Deadline is { } end
             ? Sentence.Of($" If nobody decides within {DisplayText.Left(end, now)}, the request is {outcome}.")
             : null;
         return new(200, Credentials.Mask(approval.Request.Title), $"You're voting as {names.Text(caller.Name)}. Your vote isn't recorded until you click a button on this page.")
@@ -83,7 +84,7 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
             Approval = approval,
             Address = AddressOf(approval),
             ShowsForm = true,
-            Hold = view.Hold,
+            Summary = summary,
             Names = names,
             Warning = approve.Warning,
             Consequence = approve.IsOpen ? Sentence.Of($"{OutcomePreview.Of(approve, view)}{deadline}") : null,
@@ -111,7 +112,7 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
             _ => "Your vote was recorded. The request is waiting for other approvers.",
         })
     {
-        Hold = approval.Ready?.Hold,
+        Summary = new RequestSummary(approval, approval.UpdatedAt),
         Address = AddressOf(approval),
     };
 

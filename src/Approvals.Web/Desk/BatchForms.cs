@@ -145,7 +145,7 @@ internal static class BatchForms
             var item = new BatchItem(context.DatabaseClock().ViewOf(approval), $"{entry.Id}:{entry.Revision}", Warning: null)
             {
                 Starters = approval is Approval.Pending ? StartersView.SummaryOf(approval.Request) : null,
-                HoldLimits = HoldLimits.Of(approval, time.GetUtcNow()),
+                State = context.DatabaseClock().SummaryOf(approval),
                 Summary = RowSummary.Of(approval.Request, context.RequestAborted),
                 Obstacle = leftOut.Contains(entry.Id, StringComparer.Ordinal) ? ReviewIndividually : null,
             };

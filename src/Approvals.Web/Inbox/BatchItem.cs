@@ -1,6 +1,6 @@
 using Approvals.Domain;
 using Approvals.Domain.Agreement;
-using Approvals.Facts.Notices;
+using Approvals.Facts.Summary;
 using Approvals.Web.Offers;
 
 namespace Approvals.Web.Inbox;
@@ -19,7 +19,7 @@ public sealed record BatchItem(ApprovalView View, string Ticket, string? Warning
     /// <inheritdoc cref="ShownRequest.BlockingNotices"/>
     public IReadOnlyList<string> BlockingNotices { get; init; } = [];
 
-    public HoldLimits HoldLimits { get; init; } = HoldLimits.None;
+    public required RequestSummary State { get; init; }
 
     /// <summary>Says who is excluded from voting; null if the request names no starters.</summary>
     public string? Starters { get; init; }

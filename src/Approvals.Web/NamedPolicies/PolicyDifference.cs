@@ -3,6 +3,7 @@ using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.NamedPolicies.Examples;
 using Approvals.Domain.Principals;
+using Approvals.Facts.Summary;
 using Approvals.Web.Components;
 
 namespace Approvals.Web.NamedPolicies;

@@ -7,6 +7,7 @@ using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Facts.Summary;
 using Approvals.Web.Components;
 
 namespace Approvals.Web.NamedPolicies;

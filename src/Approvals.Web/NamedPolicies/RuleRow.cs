@@ -1,5 +1,6 @@
 using Approvals.Domain.Conditions;
 using Approvals.Domain.Policy;
+using Approvals.Facts.Summary;
 using Approvals.Web.Components;
 
 namespace Approvals.Web.NamedPolicies;

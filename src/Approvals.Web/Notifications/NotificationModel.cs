@@ -6,8 +6,8 @@ using Approvals.Domain;
 using Approvals.Domain.Inputs;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Facts.Summary;
 using Approvals.Http.Queries;
-using Approvals.Web.Components;
 
 namespace Approvals.Web.Notifications;
 
@@ -41,7 +41,7 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
     public string TextOf(InAppNotification notification, ShownNames names)
     {
         if (DecisionOf(notification) is { } decided)
-            return DecisionText.Of(decided).ToText(names) + RuleReasonOf(decided.Decision);
+            return TextOf(DecisionSummary.Of(decided), names);
         return Events.GetValueOrDefault(notification.Id) switch
         {
             { Event: ApprovalEvent.Reopened } => "Needs votes again",
@@ -74,9 +74,11 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
         _ => kind,
     };
 
-    private static string RuleReasonOf(Decision decision) => decision is { Cause: Cause.Auto, Reason: { } reason }
-        ? ": " + TextLimit.Cut(SafeText.Line(Credentials.Mask(reason)), MaxReason)
-        : "";
+    private static string TextOf(DecisionSummary decision, ShownNames names)
+    {
+        var text = decision.Text.ToText(names);
+        return decision.Reason is { } reason ? $"{text}: {TextLimit.Cut(SafeText.Line(reason.ToText(names)), MaxReason)}" : text;
+    }
 
     private static string? ActionOf(ApprovalEvent cause, ShownNames names) => cause switch
     {

@@ -1,11 +1,7 @@
-using Approvals.Application.Silence;
-using Approvals.Channels.Formatting;
 using Approvals.Domain;
-using Approvals.Domain.Holds;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Silence;
-using Approvals.Facts.Notices;
+using Approvals.Facts.Summary;
 using Approvals.Web.Components;
 
 namespace Approvals.Web.Review;
@@ -29,18 +25,20 @@ internal static class OutcomePreview
             return Sentence.Of($"The request stays open. It takes {needed} to reject it.");
         }
 
-        if (then.Ready is { } ready)
-            return Sentence.Of($"After yours, no more approvals are needed. {OfHold(ready.Hold, then)}");
+        // Every place that shows this text also describes the hold.
+        if (then.Ready is not null)
+            return Sentence.Plain("After yours, no more approvals are needed.");
 
-        var waiting = WaitingText.Of(view);
+        var progress = new RequestSummary(then, then.UpdatedAt).Progress;
+        var waiting = progress.Approvers();
         if (view.Stage > now.Stage)
             return Sentence.Of($"After your approval, it goes to {waiting}.");
         if (view.Progress.Needs is not null)
-            return Sentence.Of($"After yours, it needs {waiting}{ProgressText.InStage(view.Stages, view.Stage)}.");
+            return Sentence.Of($"After yours, it needs {waiting}{progress.InStage(view.Stage)}.");
         if (view.Progress.Approved <= now.Progress.Approved)
             return Sentence.Of($"The request will still be waiting for {waiting}.");
         var missing = DisplayText.Count(view.Progress.Required - view.Progress.Approved, "more approval is", "more approvals are");
-        return Sentence.Of($"After yours, {missing} needed{ProgressText.InStage(view.Stages, view.Stage)} from {waiting}.");
+        return Sentence.Of($"After yours, {missing} needed{progress.InStage(view.Stage)} from {waiting}.");
     }
 
     /// <summary>Why the request waits for this person.</summary>
@@ -59,32 +57,6 @@ internal static class OutcomePreview
         if (right.Received.Count > 0)
             return Sentence.Of($"You're voting on behalf of {Sentence.ShortList(right.Received.Select(delegation => delegation.From))}.");
         return approval.OpenStage.Rules.Any(rule => rule.IsAnyone) ? Sentence.Plain("Any approver can vote.") : Sentence.Empty;
-    }
-
-    /// <summary>What happens to the request at its deadline, such as <c>rejected</c>.</summary>
-    /// <param name="forecast">Null if the request does not approve on timeout, or if the forecast could not be read.</param>
-    /// <param name="withReason">False for a heading.</param>
-    public static Sentence AtDeadline(ApprovalView view, SilenceOutcome? forecast, bool withReason = true) => view.TimeoutAction switch
-    {
-        Domain.Requests.TimeoutAction.Approve =>
-            Sentence.Plain(withReason ? ForecastText.Of(forecast) : ForecastText.WithoutReason(forecast)),
-        Domain.Requests.TimeoutAction.Escalate when view.EscalationLevel < view.Escalation.Count =>
-            view.Stages[view.Stage].IsMandatory
-                ? Sentence.Plain("extended")
-                : Sentence.Of($"escalated to {Sentence.ShortList(view.Escalation[view.EscalationLevel].To)}"),
-        _ => Sentence.Plain("rejected"),
-    };
-
-    private static string OfHold(Hold hold, Approval ready)
-    {
-        if (ready.SupersededBy() is not null)
-            return "This request can't start, because a newer one has.";
-        var isFreeze = hold.Kind == HoldKind.Freeze;
-        if (!HoldText.IsRejectedFirst(hold, HoldLimits.Of(ready, ready.UpdatedAt)))
-            return $"The request stays on hold until {(isFreeze ? "the freeze ends" : "its start time")}.";
-        var delay = DisplayText.Span(ready.Deadline!.Value - ready.UpdatedAt);
-        var condition = isFreeze ? "unless an operator lifts the freeze or exempts it" : "before its start time";
-        return $"The request goes on hold and will be rejected in {delay}, {condition}.";
     }
 
     private static Sentence OfDecision(Decision decision, ApprovalView view) => decision switch

@@ -5,6 +5,7 @@ using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Silence;
 using Approvals.Facts.Notices;
+using Approvals.Facts.Summary;
 using Approvals.Web.Allowances;
 using Approvals.Web.ArtifactReview;
 using Approvals.Web.Components;
@@ -18,6 +19,8 @@ public sealed record ReviewModel
     public required Approval Approval { get; init; }
 
     public required ApprovalView View { get; init; }
+
+    public required RequestSummary Summary { get; init; }
 
     public required Caller Caller { get; init; }
 

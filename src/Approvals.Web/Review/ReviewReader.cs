@@ -52,6 +52,7 @@ internal sealed class ReviewReader(
             KeyNote = note?.Value,
             Approval = approval,
             View = clock.ViewOf(approval),
+            Summary = clock.SummaryOf(approval),
             Caller = context.Person(),
             Actions = warned.Value ?? actions,
             Now = Now,

@@ -8,6 +8,7 @@ using Approvals.Domain.Principals;
 using Approvals.Domain.Reporting;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Stages;
+using Approvals.Facts.Summary;
 using Approvals.Web.Allowances;
 using Approvals.Web.Components;
 
@@ -32,7 +33,7 @@ public sealed record TimelineText
     public Sentence Whole => Actor switch
     {
         null => What,
-        _ when DecisionText.IsServer(Actor) => Sentence.Of($"The server {What}"),
+        _ when ServerNames.ActsOnRequests(Actor) => Sentence.Of($"The server {What}"),
         _ => Sentence.Of($"{Actor} {What}"),
     };
 
@@ -68,7 +69,7 @@ public sealed record TimelineText
                 recorded = recorded with { Event = cast with { Allowance = null } };
             var (icon, kind, what, said) = Describe(recorded, approval.Request);
             if (recorded.Event is ApprovalEvent.Decided && approval is Approval.Decided decided && decided.IsRejectedForHold())
-                what = DecisionText.Of(decided);
+                what = DecisionSummary.Of(decided).Text;
             return new TimelineText
             {
                 IsStatedOnPage = IsStated(recorded.Event, approval),
@@ -96,7 +97,7 @@ public sealed record TimelineText
     private static bool MayBeAutomatic(RecordedEvent recorded) => recorded.Event switch
     {
         ApprovalEvent.Delegated { Automatic: true } or ApprovalEvent.DelegationRevoked => true,
-        _ => recorded.Actor is null || DecisionText.IsServer(recorded.Actor),
+        _ => recorded.Actor is null || ServerNames.ActsOnRequests(recorded.Actor),
     };
 
     private static bool IsStated(ApprovalEvent happened, Approval approval) => happened switch
@@ -212,7 +213,7 @@ public sealed record TimelineText
         Cause.Override => Sentence.Of($"overrode the approvers and {DisplayText.Lower(decided.Outcome)} the request"),
         Cause.Votes => Sentence.Of($"The request was {DisplayText.Lower(decided.Outcome)}"),
         Cause.Timeout when decided.By.Count > 0 => Sentence.Plain("The request was approved after an earlier stage passed by timeout"),
-        _ => Sentence.Plain(DecisionText.WithoutNames(decided.Outcome, decided.Cause)),
+        _ => Sentence.Plain(DecisionSummary.WithoutNames(decided.Outcome, decided.Cause)),
     };
 
     /// <summary>The reason of a decision by votes is already shown with the last vote.</summary>

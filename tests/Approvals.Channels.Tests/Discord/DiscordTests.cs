@@ -69,9 +69,9 @@ public sealed class DiscordTests : IAsyncLifetime
     public async Task Vote_is_shown_in_the_message_that_asked_for_it()
     {
         var asked = await SendAsync(Messages.About(Messages.Pending(Messages.RequestOfBoth)));
-        FieldOf("Progress").ShouldContain("Waiting on ann");
+        FieldOf("Progress").ShouldContain("Waiting for ann");
         (await SendAsync(Messages.About(Messages.ApprovedByAnn(), reference: ReferenceOf(asked)) with { UpdateOnly = true })).ShouldBe(asked);
-        FieldOf("Progress").ShouldContain("approved. Waiting on bob");
+        FieldOf("Progress").ShouldContain("approved. Waiting for bob");
 
         string FieldOf(string name) => discord.Messages.Values.Single().GetProperty("embeds")[0].GetProperty("fields").EnumerateArray()
             .Single(field => field.GetProperty("name").GetString() == name).GetProperty("value").GetString()!;

@@ -294,7 +294,7 @@ public sealed class SlackTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("ann", "dm:ann@example.com", false, false, "1 of 2: ann@example.com approved. Waiting on bob")]
+    [InlineData("ann", "dm:ann@example.com", false, false, "1 of 2: ann@example.com approved. Waiting for bob")]
     [InlineData("bob", "dm:bob@example.com", true, true, "Your approval is needed")]
     [InlineData("eve", "dm:eve@example.com", false, false, "Approval requested")]
     [InlineData("ann", "channel:#releases", false, true, "Your approval is needed")]
@@ -324,7 +324,7 @@ public sealed class SlackTests : IAsyncLifetime
             await node.AskAsync(id, Some.Approve(SomeRequests.Ann));
             await Eventually.Async(() => VoteButtonsOf("ANN") == 0, because: "the message of who has voted still asks");
             await Eventually.Async(
-                () => MessagesTo("BOB").Single().ToString().Contains("approved. Waiting on bob@example.com.", StringComparison.Ordinal),
+                () => MessagesTo("BOB").Single().ToString().Contains("approved. Waiting for bob@example.com.", StringComparison.Ordinal),
                 because: "his message still waits on her");
             VoteButtonsOf("BOB").ShouldBe(1);
             await node.AskAsync(id, Some.Retract(SomeRequests.Ann));

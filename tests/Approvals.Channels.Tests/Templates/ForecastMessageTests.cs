@@ -8,6 +8,7 @@ using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Silence;
+using Approvals.Facts.Summary;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Approvals.Channels.Tests.Templates;
@@ -58,8 +59,11 @@ public sealed class ForecastMessageTests
     {
         var decision = new Decision(Outcome.Approved, Cause.Timeout, [Principal.User("cfo")]) { At = DateTimeOffset.UnixEpoch };
 
-        DecisionModel.How(decision, ShownNames.Alone).ShouldBe("by cfo after an earlier stage passed by timeout");
-        DecisionModel.How(decision with { By = [] }, ShownNames.Alone).ShouldBe("because the deadline passed");
+        How(decision).ShouldBe("by cfo after an earlier stage passed by timeout");
+        How(decision with { By = [] }).ShouldBe("because the deadline passed");
+
+        static string How(Decision made) =>
+            DecisionSummary.Of((Approval.Decided)Messages.Rejected() with { Decision = made }).How.ToString();
     }
 
     private static string Render(SilenceOutcome? forecast)

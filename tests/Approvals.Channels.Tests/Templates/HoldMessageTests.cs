@@ -78,7 +78,8 @@ public sealed class HoldMessageTests
     {
         Create(Scheduled with { WaitsForMs = 60_000 });
 
-        Messages.ModelOf(Message(NotificationKind.Decided))["happening"].ShouldBe("Rejected automatically because of a hold");
+        Messages.ModelOf(Message(NotificationKind.Decided))["happening"]
+            .ShouldBe("Rejected because the requester can't wait until the hold ends");
     }
 
     [Fact]
@@ -115,7 +116,7 @@ public sealed class HoldMessageTests
         {
             text.ShouldContain("It has its approvals");
             text.ShouldContain("Database outage");
-            text.ShouldNotContain("Waiting on");
+            text.ShouldNotContain("Waiting for");
         }
     }
 

@@ -70,7 +70,9 @@ public sealed class MarkTests
         });
         var model = Messages.ModelOf(Messages.About(approval));
         ((IReadOnlyDictionary<string, object?>)model["approval"]!)["waitingOn"].ShouldBe(waitingOn);
-        WebUtility.HtmlDecode(Store.Render(TemplatePart.Slack, MessageTemplates.Requested, model)).ShouldContain(waitingOn);
+        var names = waitingOn.Split(", ");
+        WebUtility.HtmlDecode(Store.Render(TemplatePart.Slack, MessageTemplates.Requested, model))
+            .ShouldContain($"Waiting for {names[0]}, {names[1]} and {names[2]}.");
     }
 
     [Theory]

@@ -30,7 +30,7 @@ public sealed class MessageWordingTests
     [InlineData(MessageTemplates.Digest)]
     public void Pending_request_has_one_line_of_progress(string template)
     {
-        const string line = "1 of 2: ann@example.com approved. Waiting on bob@example.com. The next approval is final.";
+        const string line = "1 of 2: ann@example.com approved. Waiting for bob@example.com. The next approval is final.";
         var message = About(Messages.ApprovedByAnn(), template);
 
         foreach (var part in template == MessageTemplates.Digest ? Bodies : [.. Bodies, TemplatePart.InApp])
@@ -43,7 +43,7 @@ public sealed class MessageWordingTests
         var request = Messages.Request with { Stages = [new Stage(null, [new Rule([], 1)]), .. Messages.Request.Stages] };
         var message = Messages.About(Messages.Pending(request));
 
-        Messages.ModelOf(message)["progressLine"].ShouldBe("Stage 1 of 2: 0 of 1 approvals. Waiting on any approver.");
+        Messages.ModelOf(message)["progressLine"].ShouldBe("Stage 1 of 2: 0 of 1 approvals. Waiting for any approver.");
         foreach (var part in Bodies)
             Render(part, message).ShouldNotContain("stage 1", Case.Sensitive);
     }

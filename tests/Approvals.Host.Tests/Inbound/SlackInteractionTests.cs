@@ -82,7 +82,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
 
         await ApproveAsync(approval, message, ann);
 
-        var line = $"1 of 2: {ann.Email} approved. Waiting on ops";
+        var line = $"1 of 2: {ann.Email} approved. Waiting for ops";
         await Eventually.Async(() => AnswersTo(ann).Any());
         AnswersTo(ann).Single().ShouldStartWith("Your vote was recorded. " + line);
         slack.Messages[message.ToString()].ToString().ShouldContain(line);

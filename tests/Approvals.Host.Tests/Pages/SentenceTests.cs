@@ -1,5 +1,6 @@
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
+using Approvals.Facts.Summary;
 using Approvals.Web.Components;
 
 namespace Approvals.Host.Tests.Pages;

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Approvals.Application.Silence;
 using Approvals.Channels.Formatting;
 using Approvals.Common.Text;
 using Approvals.Domain;
@@ -10,7 +9,6 @@ using Approvals.Domain.Participants;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Domain.Routing;
 using Approvals.Domain.Silence;
 using Approvals.Facts.Offers;
 
@@ -42,7 +40,7 @@ public static class MessageModel
         var names = MessageNames.Of(message);
         var content = new RequestContent(message.Approval.Request, message.Notices, Markdown.Split, message.TimeZone, cancellationToken);
         limit ??= ArtifactLimit.For("slack");
-        var approval = ApprovalModel.Of(message.Approval, message.Forecast, content, limit, names);
+        var approval = ApprovalModel.Of(message, content, limit, names);
         var supersededBy = (message.Approval as Approval.Decided)?.Decision.SupersededBy;
         var model = new Dictionary<string, object?>(StringComparer.Ordinal)
         {
@@ -62,7 +60,7 @@ public static class MessageModel
             ["newer"] = message.CanOpen && supersededBy is { } newer ? link(newer) : null,
             ["confirm"] = confirm is null ? null : ConfirmOf(confirm.Approve, confirm.Reject),
             ["deadline"] = (message.Approval as Approval.Pending)?.Deadline is { } deadline ? DisplayTime.Of(deadline, message.TimeZone) : null,
-            ["decision"] = message.Approval is Approval.Decided decided ? DecisionModel.Of(decided, names, message.TimeZone) : null,
+            ["decision"] = DecisionModel.Of(message, names),
             ["result"] = ResultModel.Of(message.Approval, names, message.TimeZone),
             ["count"] = message.Digest.Count,
             ["items"] = message.Digest.TakeLast(mostItems)
@@ -139,13 +137,14 @@ internal static class EventSentence
     public static string Of(OutgoingMessage message, ShownNames names)
     {
         var approval = message.Approval;
+        var summary = message.Summarize();
         var until = message.EventAt ?? DateTimeOffset.MaxValue;
         return message.Event switch
         {
             NotificationKind.Requested => $"{names.Text(approval.Request.Requester)} requested approval",
             NotificationKind.StageOpened => StageOpened(approval),
             NotificationKind.VoteCast => approval.Votes.LastOrDefault(vote => vote.At <= until) is { } cast
-                ? $"{names.Text(cast.By)} voted to {cast.Verdict.ToString().ToLowerInvariant()}{ProgressText.InStage(approval.Request.Stages, cast.Stage)}"
+                ? $"{names.Text(cast.By)} voted to {cast.Verdict.ToString().ToLowerInvariant()}{summary.Progress.InStage(cast.Stage)}"
                     + InputWording.ChangeBy(approval, cast)
                 : "A vote was cast",
             NotificationKind.VoteRetracted => approval.RetractedBy is [.., var person] ? $"{names.Text(person)} retracted their vote" : "A vote was retracted",
@@ -163,12 +162,8 @@ internal static class EventSentence
             NotificationKind.Held when approval is Approval.Pending => Held(approval),
             NotificationKind.Reminder => "This request is still waiting for a decision",
             NotificationKind.Escalated => "The request was escalated",
-            NotificationKind.Decided or NotificationKind.Revoked or NotificationKind.Held
-                when approval is Approval.Decided { Revocation: { } revocation } =>
-                $"Revoked {DecisionModel.By(revocation.By, names)}",
-            NotificationKind.Decided or NotificationKind.Held => approval is Approval.Decided decided
-                ? $"{decided.Decision.Outcome} {DecisionModel.How(decided, names)}"
-                : "A decision was made",
+            NotificationKind.Revoked when summary.Revocation is { } revocation => revocation.Text.ToText(names),
+            NotificationKind.Decided or NotificationKind.Held => summary.LatestDecision?.Text.ToText(names) ?? "A decision was made",
             NotificationKind.ResultReported when approval is Approval.Decided { Result: { } result } =>
                 ResultModel.SentenceOf(approval, result, names),
             NotificationKind.Undelivered => message.Problem!,
@@ -207,11 +202,12 @@ internal static class ApprovalModel
     /// <summary>The characters of a description that doesn't fit.</summary>
     private const int StartOfDescription = 1_200;
 
-    public static Dictionary<string, object?> Of(
-        Approval approval, SilenceOutcome? forecast, RequestContent content, ArtifactLimit limit, ShownNames names)
+    public static Dictionary<string, object?> Of(OutgoingMessage message, RequestContent content, ArtifactLimit limit, ShownNames names)
     {
+        var approval = message.Approval;
         var request = approval.Request;
-        var progress = QuorumProgress.Of(approval);
+        var summary = message.Summarize();
+        var progress = summary.Progress;
         var artifacts = MessageArtifacts.Of(content, limit);
         var (facts, moreFacts) = MessageFacts.First(content, withArtifacts: true);
         var (values, moreValues) = MessageFacts.First(content, withArtifacts: false);
@@ -235,12 +231,12 @@ internal static class ApprovalModel
             ["urgent"] = request.Priority >= Priority.High,
             ["critical"] = request.Priority == Priority.Critical,
             ["stage"] = request.Stages.Count > 1 ? StageOf(approval) : null,
-            ["approved"] = progress.Approved,
-            ["required"] = progress.Required,
-            ["progress"] = ProgressText.Of(request.Stages, approval.Stage, progress.Approved, progress.Required),
+            ["approved"] = progress.Quorum.Approved,
+            ["required"] = progress.Quorum.Required,
+            ["progress"] = progress.Count,
             ["waitingOn"] = ProgressLine.WaitingOn(progress, names),
             ["source"] = SourceLink.Of(request),
-            ["timeout"] = TimeoutOf(approval, forecast),
+            ["timeout"] = summary.AtDeadline(WithPlainGroups(message.Forecast), withNames: false).ToString(),
             ["needsInputs"] = new VoteForm(approval).IsNeeded,
             ["facts"] = facts,
             ["moreFacts"] = moreFacts,
@@ -264,97 +260,10 @@ internal static class ApprovalModel
         ["of"] = approval.Request.Stages.Count,
     };
 
-    /// <summary>The words that complete "after that it is …". An approval that has no escalation level left is rejected.</summary>
-    private static string TimeoutOf(Approval approval, SilenceOutcome? forecast) => approval.TimeoutAction switch
-    {
-        TimeoutAction.Approve => ForecastText.Of(WithPlainGroups(forecast)),
-        TimeoutAction.Escalate when approval.EscalationLevel < approval.Request.Escalation.Count =>
-            approval.OpenStage.IsMandatory ? "extended" : "escalated",
-        _ => "rejected",
-    };
-
     /// <summary>Templates put the forecast into chat markup, where a group name could be a link or a mention.</summary>
     private static SilenceOutcome? WithPlainGroups(SilenceOutcome? forecast) =>
         forecast is null || forecast.Groups.All(IsPlain) ? forecast : forecast with { Groups = [] };
 
     private static bool IsPlain(Principal group) =>
         group.Name.Length <= MaxGroupName && group.Name.All(letter => char.IsLetterOrDigit(letter) || letter is ' ' or '-' or '_' or '.');
-}
-
-/// <summary>The variables about a decision, as docs/operate/delivery.md describes them.</summary>
-internal static class DecisionModel
-{
-    private const int MaxSkippedText = 1000;
-
-    public static Dictionary<string, object?> Of(Approval.Decided approval, ShownNames names, TimeZoneInfo zone)
-    {
-        var decision = approval.Decision;
-        var variables = new Dictionary<string, object?>(StringComparer.Ordinal)
-        {
-            ["outcome"] = decision.Outcome.ToString().ToLowerInvariant(),
-            ["title"] = decision.Outcome.ToString(),
-            ["approved"] = decision.Outcome == Outcome.Approved,
-            ["cause"] = decision.Cause.ToString().ToLowerInvariant(),
-            ["how"] = How(approval, names),
-            ["by"] = string.Join(", ", decision.By.Select(names.Text)),
-            ["reason"] = string.IsNullOrWhiteSpace(decision.Reason) ? null : Credentials.Mask(decision.Reason),
-            ["skipped"] = SkippedStageView.Of(approval) is { } skipped
-                ? TextLimit.Cut(string.Join(' ', skipped.Select(stage => stage.Explanation)), MaxSkippedText)
-                : null,
-            ["inputs"] = decision.Outcome == Outcome.Approved ? InputsOf(approval) : null,
-            ["start"] = StartText.Lasting(approval),
-            ["at"] = DisplayTime.Of(decision.At, zone),
-            ["until"] = approval.ValidUntil is { } end ? DisplayTime.Of(end, zone) : null,
-        };
-        // The revocation replaces the decision, so that no template can present a revoked approval as valid.
-        return approval.Revocation is not { } revocation ? variables : new(variables, StringComparer.Ordinal)
-        {
-            ["outcome"] = "revoked",
-            ["title"] = "Revoked",
-            ["approved"] = false,
-            ["how"] = By(revocation.By, names),
-            ["by"] = names.Text(revocation.By),
-            ["reason"] = Credentials.Mask(revocation.Reason),
-            ["skipped"] = null,
-            ["inputs"] = null,
-            ["at"] = DisplayTime.Of(revocation.At, zone),
-            ["until"] = null,
-        };
-    }
-
-    /// <summary>Like the words for the decision alone, but they also say how a hold ended.</summary>
-    public static string How(Approval.Decided approval, ShownNames names) => approval switch
-    {
-        { ReadyAt: not null, Decision: { Outcome: Outcome.Rejected, Cause: Cause.Timeout } } => "because it was on hold for too long",
-        { ReadyAt: not null, Decision.Outcome: Outcome.Approved } => $"{How(approval.Decision, names)}, and released from its hold",
-        _ when approval.IsRejectedForWindow() => "automatically because its start window had ended",
-        _ when approval.IsRejectedForHold() => "automatically because of a hold",
-        _ => How(approval.Decision, names),
-    };
-
-    /// <summary>The words that complete the sentence "Approved …", such as "by ann and bob".</summary>
-    public static string How(Decision decision, ShownNames names) => decision.Cause switch
-    {
-        Cause.Timeout when decision.FollowsSilence() => $"by {Names(decision, names)} after an earlier stage passed by timeout",
-        Cause.Timeout => "because the deadline passed",
-        Cause.Auto => $"automatically by an auto-{(decision.Outcome == Outcome.Approved ? "approval" : "rejection")} rule",
-        Cause.Unreachable => "because too few eligible approvers remain",
-        Cause.Superseded => "because a newer request replaced it",
-        Cause.Allowance => $"under an allowance granted by {Names(decision, names)}",
-        Cause.Override when decision.By.Count > 0 => $"by {Names(decision, names)}, who overrode the vote",
-        _ when decision.By is [var actor] => By(actor, names),
-        _ => decision.By.Count > 0 ? "by " + Names(decision, names) : "by " + decision.Cause.ToString().ToLowerInvariant(),
-    };
-
-    public static string By(Principal actor, ShownNames names) =>
-        ServerNames.ActsOnRequests(actor) ? "automatically" : "by " + names.Text(actor);
-
-    private static string? InputsOf(Approval.Decided approval) =>
-        InputValues.Describe(approval.Request.Inputs, approval.Decision.Inputs) is { Count: > 0 } lines
-            ? Credentials.Mask(string.Join("; ", lines))
-            : null;
-
-    private static string Names(Decision decision, ShownNames names) => decision.By.Count <= 3
-        ? string.Join(" and ", decision.By.Select(names.Text))
-        : $"{names.Text(decision.By[0])} and {decision.By.Count - 1} others";
 }

@@ -5,11 +5,11 @@ using Approvals.Domain.Notifications;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
-using Approvals.Facts.Notices;
+using Approvals.Facts.Summary;
 
 namespace Approvals.Channels.Templates.Model;
 
-/// <summary>The progress in a message, such as <c>1 of 2: Ann approved. Waiting on Bob. The next approval is final.</c></summary>
+/// <summary>The progress in a message, such as <c>1 of 2: Ann approved. Waiting for Bob. The next approval is final.</c></summary>
 internal static class ProgressLine
 {
     private const int MaxNames = 5;
@@ -23,35 +23,29 @@ internal static class ProgressLine
     public static string? Of(OutgoingMessage message, ShownNames names, Hold? checkedHold = null)
     {
         var approval = message.Approval;
-        var hold = HoldText.Of(checkedHold ?? HoldIn(message), HoldLimits.Of(approval, message.Now), Time);
+        var summary = message.Summarize();
+        var hold = (summary.Describe(checkedHold) ?? summary.LastingHold)?.Text(Time);
         var isRepetition = message.Template == MessageTemplates.Decided && RepeatsDecision(approval);
         var isHeld = (checkedHold ?? approval.HoldAt(message.Now)) is not null;
-        var votes = isRepetition ? null : VotesOf(approval, names, isHeld);
+        var votes = isRepetition ? null : VotesOf(approval, summary, names, isHeld);
         return hold is null || votes is null ? hold ?? votes : $"{hold} {votes}";
 
         string Time(DateTimeOffset at) => LocalTime.Text(at, message.TimeZone);
     }
 
-    /// <summary>A message that asks for votes can outlive a freeze, so it promises only the start time.</summary>
-    private static Hold? HoldIn(OutgoingMessage message) => message.Approval is Approval.Pending { Ready: null }
-        ? FreezeSet.None.HoldOf(message.Approval, message.Now)
-        : message.Approval.HoldAt(message.Now);
-
     /// <returns>Null for a revoked request, and for a request that was decided or became ready without an approving vote.</returns>
-    private static string? VotesOf(Approval approval, ShownNames names, bool isHeld)
+    private static string? VotesOf(Approval approval, RequestSummary summary, ShownNames names, bool isHeld)
     {
         var approvers = ApprovalsIn(approval).ToLookup(vote => vote.Stage == approval.Stage, vote => names.Text(vote.By));
-        var needsVotes = approval is Approval.Pending { Ready: null };
-        if (approval is Approval.Decided { Revocation: not null } || (!needsVotes && approvers.Count == 0))
+        if (summary.Revocation is not null || (!summary.NeedsVotes && approvers.Count == 0))
             return null;
 
-        var progress = QuorumProgress.Of(approval);
-        var count = ProgressText.Of(approval.Request.Stages, approval.Stage, progress.Approved, progress.Required);
+        var count = summary.Progress.Count;
         List<string> sentences = [approvers.Contains(true) ? $"{count}: {Subject(approvers[true])} approved." : $"{count} approvals."];
         if (approvers.Contains(false))
             sentences.Add($"{Subject(approvers[false])} approved earlier.");
-        if (needsVotes)
-            sentences.AddRange(Outlook(approval, progress, names, isHeld));
+        if (summary.NeedsVotes)
+            sentences.AddRange(Outlook(summary.Progress, names, isHeld));
         return SafeText.Line(string.Join(' ', sentences));
     }
 
@@ -60,28 +54,19 @@ internal static class ProgressLine
         approval is Approval.Decided decided && ApprovalsIn(approval).All(vote => decided.Decision.By.Contains(vote.By));
 
     /// <returns>Null if the request waits on no named user or group.</returns>
-    public static string? WaitingOn(QuorumProgress progress, ShownNames names)
+    public static string? WaitingOn(ProgressSummary progress, ShownNames names)
     {
-        if (progress.Needs is { } sets)
-            return TextLimit.Cut(ProgressText.Needs(sets, NamesOf, string.Join, text => text), MaxNeeds);
-        return progress.WaitingOn.Count == 0 ? null : NamesOf(progress.WaitingOn);
-
-        string NamesOf(IReadOnlyList<Principal> principals) => List([.. principals.Select(names.Text)]);
+        if (progress.Quorum.Needs is not null)
+            return TextLimit.Cut(progress.Approvers().ToText(names), MaxNeeds);
+        var approvers = progress.Quorum.WaitingOn;
+        return approvers.Count == 0 ? null : List([.. approvers.Select(names.Text)]);
     }
 
-    private static IEnumerable<string> Outlook(Approval approval, QuorumProgress progress, ShownNames names, bool isHeld)
+    private static IEnumerable<string> Outlook(ProgressSummary progress, ShownNames names, bool isHeld)
     {
-        if (WaitingOn(progress, names) is { } waiting)
-            yield return $"Waiting on {TextLimit.Cut(waiting, MaxList)}.";
-        else if (progress.IsWaitingOnAnyone)
-            yield return "Waiting on any approver.";
-
-        var isLastStage = approval.Stage == approval.Request.Stages.Count - 1;
-        if (!isLastStage || progress.Required - progress.Approved != 1)
-            yield break;
-        // With several rules, the result depends on who votes. During a hold, a vote can still be retracted.
-        var hasOneRule = progress.Needs is null && approval.OpenStage.Rules.Count == 1;
-        yield return hasOneRule && !isHeld ? "The next approval is final." : "The next approval can be final.";
+        yield return TextLimit.Cut(progress.Waiting(Sentence.MaxListed).Capitalized().ToText(names), MaxList) + ".";
+        if (progress.NextApproval(isHeld) is { } next)
+            yield return next;
     }
 
     private static IEnumerable<Vote> ApprovalsIn(Approval approval) => approval.Votes.Where(vote => vote.Verdict == Verdict.Approve);

@@ -2,14 +2,17 @@ using System.Globalization;
 using System.Runtime.CompilerServices;
 using Approvals.Domain.Principals;
 
-namespace Approvals.Web.Components;
+namespace Approvals.Facts.Summary;
 
 /// <summary>
-/// Text that names people, groups or services: <c>Sentence.Of($"Waiting for {group}")</c>. <see cref="SentenceView"/> shows each principal
+/// Text that names people, groups or services: <c>Sentence.Of($"Waiting for {group}")</c>. A page shows each principal
 /// as a chip, and <see cref="ToText"/> writes it as plain text.
 /// </summary>
 public sealed class Sentence
 {
+    /// <summary>The most items in a short list.</summary>
+    public const int MaxListed = 6;
+
     private Sentence(IReadOnlyList<Part> parts) => Parts = parts;
 
     public static Sentence Empty { get; } = new([]);
@@ -54,7 +57,7 @@ public sealed class Sentence
     }
 
     /// <summary>Lists a few principals, and counts the rest.</summary>
-    public static Sentence ShortList(IEnumerable<Principal> principals) => List(principals, most: DisplayText.MaxListed);
+    public static Sentence ShortList(IEnumerable<Principal> principals) => List(principals, most: MaxListed);
 
     /// <summary>Capitalizes the first word, unless it is the name of a principal.</summary>
     public Sentence Capitalized() => Parts is [{ Text: { } start }, ..]
@@ -62,8 +65,10 @@ public sealed class Sentence
         : this;
 
     /// <summary>The sentence for places without markup, where groups and services are marked: <c>security (group)</c>.</summary>
-    public string ToText(ShownNames names) =>
-        string.Concat(Parts.Select(part => part.Principal is { } named ? names.Text(named) : part.Text));
+    public string ToText(ShownNames names) => ToText(names.Text);
+
+    public string ToText(Func<Principal, string> writeName) =>
+        string.Concat(Parts.Select(part => part.Principal is { } named ? writeName(named) : part.Text));
 
     public override string ToString() => ToText(ShownNames.Alone);
 

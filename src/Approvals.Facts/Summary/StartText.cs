@@ -1,12 +1,10 @@
 using Approvals.Domain;
 
-namespace Approvals.Channels.Formatting;
+namespace Approvals.Facts.Summary;
 
 /// <summary>Says whether an approved action has started. A requester can act without collecting, so no text denies a start.</summary>
-public static class StartText
+internal static class StartText
 {
-    public const string Started = "Started.";
-
     private const string NotStarted = "No start has been reported.";
     private const string NotApplied = "The change has not been applied. It lapses when this approval expires.";
 
@@ -33,7 +31,7 @@ public static class StartText
             "The workflow had already started. The revocation stops only the jobs that had not begun.",
         { Revocation: not null } => "The revocation came too late: the requester had already picked up the approval.",
         { Result: not null } => null,
-        { CollectedAt: not null } => Started,
+        { CollectedAt: not null } => "Started.",
         _ => NotStarted,
     };
 }

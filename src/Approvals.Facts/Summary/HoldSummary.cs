@@ -1,0 +1,93 @@
+using Approvals.Domain;
+using Approvals.Domain.Holds;
+using Approvals.Facts.Notices;
+
+namespace Approvals.Facts.Summary;
+
+/// <summary>Says what a held request waits for.</summary>
+public sealed class HoldSummary
+{
+    private const int MaxReason = 200;
+
+    private readonly Approval approval;
+    private readonly Hold hold;
+    private readonly DateTimeOffset now;
+
+    internal HoldSummary(Approval approval, Hold hold, DateTimeOffset now)
+    {
+        this.approval = approval;
+        this.hold = hold;
+        this.now = now;
+    }
+
+    public bool IsFreeze => hold.Kind == HoldKind.Freeze;
+
+    private string Freeze =>
+        string.IsNullOrWhiteSpace(hold.Reason) ? "the freeze" : $"the freeze (“{NoticeText.Line(hold.Reason, MaxReason)}”)";
+
+    /// <summary>Names whichever comes first: the end of the hold, or the rejection of a request that has waited for too long.</summary>
+    /// <param name="writeTime">Writes a time in the reader's time zone.</param>
+    /// <param name="isStartTimeShown">True if the place shows the request's content, which includes its start time.</param>
+    /// <returns>Plain sentences without secrets.</returns>
+    public string Text(Func<DateTimeOffset, string> writeTime, bool isStartTimeShown = false)
+    {
+        if (approval is Approval.Decided)
+            return $"New starts under this approval are frozen until {EndOfFreeze(writeTime)}.";
+
+        var rejection = Rejection(writeTime);
+        if (!IsFreeze)
+            return OfStartTime(rejection, writeTime, isStartTimeShown);
+
+        var text = OfFreeze(rejection, writeTime);
+        // The start time is named even when a freeze ends later, because a freeze can be lifted.
+        return approval.Request switch
+        {
+            _ when isStartTimeShown => text,
+            { NotBefore: { } start, WindowEnd: { } end } => $"{text} Its start window is {writeTime(start)} to {writeTime(end)}.",
+            { NotBefore: { } start } => $"{text} Its start time is {writeTime(start)}.",
+            _ => text,
+        };
+    }
+
+    private string OfFreeze(string? rejection, Func<DateTimeOffset, string> writeTime)
+    {
+        if (rejection is not null)
+            return $"{rejection}, unless an operator lifts {Freeze} or exempts the request.";
+
+        var text = WaitUntil(EndOfFreeze(writeTime));
+        return hold.Ready ? text : $"{text} An operator can lift the freeze or exempt the request at any time.";
+    }
+
+    private string OfStartTime(string? rejection, Func<DateTimeOffset, string> writeTime, bool isShown)
+    {
+        var start = writeTime(hold.Until!.Value);
+        var startTime = isShown ? "its start time" : $"its start time, {start}";
+        if (rejection is not null)
+            return $"{rejection}, before {startTime}.";
+        if (isShown || approval.Request.WindowEnd is not { } end)
+            return WaitUntil(startTime);
+
+        var subject = hold.Ready ? "It has its approvals, and can" : "If approved, it can";
+        return $"{subject} start between {start} and {writeTime(end)}.";
+    }
+
+    private string WaitUntil(string end) =>
+        hold.Ready ? $"It has its approvals, and is on hold until {end}." : $"If approved, it stays on hold until {end}.";
+
+    /// <returns>Null if the request can wait indefinitely, or if the hold is known to end in time.</returns>
+    private string? Rejection(Func<DateTimeOffset, string> writeTime)
+    {
+        var deadline = hold.Ready ? approval.Deadline : HoldRules.DeadlineWhileReady(approval, now);
+        if (deadline is not { } at || hold.Until < at)
+            return null;
+        if (hold.Ready)
+            return $"It has its approvals, but will be rejected on {writeTime(at)}";
+
+        var followsVote = approval.Request.ValidForMs is { } validity && at == now.AddMilliseconds(validity);
+        var time = followsVote ? $"after {ValueText.Parts(at - now)}" : $"on {writeTime(at)}";
+        return $"If approved, it goes on hold and will be rejected {time}";
+    }
+
+    private string EndOfFreeze(Func<DateTimeOffset, string> writeTime) =>
+        hold.Until is { } until ? $"{Freeze} ends on {writeTime(until)}" : $"{Freeze} is lifted";
+}

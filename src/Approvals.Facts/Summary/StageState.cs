@@ -1,0 +1,9 @@
+namespace Approvals.Facts.Summary;
+
+public enum StageState
+{
+    Passed,
+    Rejected,
+    Open,
+    Later,
+}
