@@ -63,7 +63,7 @@ public sealed class IncidentTests(SqliteTestSite site) : IClassFixture<SqliteTes
     private static async Task<string> ApproveAsync(Person approver, string title, string consequence)
     {
         var path = await OpenRequestAsync(approver, title);
-        await Expect(approver.Consequence).ToContainTextAsync(consequence);
+        await Expect(approver.Page.Locator(".bar")).ToContainTextAsync(consequence, new() { UseInnerText = true });
         await approver.ApproveAsync();
         await Expect(approver.Page.Locator("[data-result]")).ToContainTextAsync(title);
         return path;

@@ -63,6 +63,15 @@ public sealed class RequestSummary(Approval approval, DateTimeOffset now)
     /// <summary>Like <see cref="Start"/>, but it stays true when the action starts, because not every message is updated then.</summary>
     public string? LastingStart => approval is Approval.Decided decided ? StartText.Lasting(decided) : null;
 
+    /// <summary>The start time or window. Null if the request has none, or if the text of its <see cref="Hold"/> names it.</summary>
+    public string? StartTime(Func<DateTimeOffset, string> writeTime) => approval.Request switch
+    {
+        _ when approval is Approval.Pending && Hold is not null => null,
+        { NotBefore: { } start, WindowEnd: { } end } => $"Start window: {writeTime(start)} to {writeTime(end)}",
+        { NotBefore: { } start } => $"Start time: {writeTime(start)}",
+        _ => null,
+    };
+
     /// <summary>When the approval expires or expired. Null if it has no such time, or if something else ended it.</summary>
     public string? Validity(Func<DateTimeOffset, string> writeTime)
     {

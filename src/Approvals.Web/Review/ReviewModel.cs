@@ -105,6 +105,9 @@ public sealed record ReviewModel
     /// <summary>True if the approved action is over, so that a revocation cannot prevent it.</summary>
     public bool HasFinished => View.Result is not null || Approval.AppliedAt() is not null;
 
+    /// <summary>True if the hold is a consequence of the caller's vote, so that it belongs above the buttons.</summary>
+    public bool HasHoldInBar => Summary is { NeedsVotes: true, Hold: not null } && Actions.CanVote;
+
     public bool CanRequestAgain { get; init; }
 
     /// <summary>Null for an action that has no question before it.</summary>

@@ -103,6 +103,7 @@ public sealed record TimelineText
     private static bool IsStated(ApprovalEvent happened, Approval approval) => happened switch
     {
         ApprovalEvent.Decided or ApprovalEvent.ResultReported or ApprovalEvent.Revoked => true,
+        ApprovalEvent.Held or ApprovalEvent.HoldChanged => approval is Approval.Pending { Ready: not null },
         ApprovalEvent.Started => approval is Approval.Decided { Revocation: null },
         ApprovalEvent.VoteCast { Comment: null, Inputs: null, OnBehalfOf: null, ResetBy: null, Allowance: null } vote =>
             approval is Approval.Decided { Decision.Cause: Cause.Votes, Votes: [var only] } && only.By == vote.By

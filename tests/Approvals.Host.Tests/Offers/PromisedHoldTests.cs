@@ -92,6 +92,35 @@ public sealed class PromisedHoldTests : IAsyncLifetime
         (await places.ReadAsync(ApprovePlaces.Slack, id)).Text.ShouldContain("has its approvals, but will be rejected on");
     }
 
+    [Fact]
+    public async Task Every_confirmation_describes_the_freeze_once_and_in_the_same_words()
+    {
+        const string Hold = "If approved, it goes on hold and will be rejected after 1 h, "
+            + "unless an operator lifts the freeze (“Outage”) or exempts the request.";
+        await FreezeAsync();
+        var id = await places.CreateAsAsync(Job, new { title = "Payroll", approvers = Approvers, validForMs = 3_600_000 });
+
+        List<string> texts = [await places.ReadPageAsync("/approvals/" + id)];
+        foreach (var place in ApprovePlaces.All.Except([ApprovePlaces.Slack, ApprovePlaces.EmailText, ApprovePlaces.EmailHtml]))
+            texts.Add((await places.ReadAsync(place, id)).Text);
+
+        foreach (var text in texts)
+        {
+            text.ShouldContain(Hold);
+            text.Split("on hold").Length.ShouldBe(2, text);
+        }
+    }
+
+    [Fact]
+    public async Task Page_after_a_vote_by_email_names_the_rejection_that_comes_first()
+    {
+        await FreezeAsync();
+        var id = await places.CreateAsAsync(Job, new { title = "Payroll", approvers = Approvers, validForMs = 3_600_000 });
+        var confirm = await OpenAsync(ApprovePlaces.Confirmation, id);
+
+        (await confirm()).ShouldContain("It has its approvals, but will be rejected on");
+    }
+
     private async Task<string> FreezeAsync() =>
         (await places.CallAsync(Root, "/api/freezes", new { reason = "Outage" })).Expect(201).String("id");
 

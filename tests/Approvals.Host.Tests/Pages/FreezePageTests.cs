@@ -31,7 +31,7 @@ public sealed class FreezePageTests : IAsyncLifetime
     {
         var lift = await FreezeAsync();
         var request = await AskAsync();
-        (await ann.TextAsync(request)).ShouldContain("The request stays on hold until the freeze ends.");
+        (await ann.TextAsync(request)).ShouldContain("If approved, it stays on hold until the freeze (“Outage <b>”) is lifted.");
         await ApproveAsync(request);
 
         foreach (var path in (string[])["/", "/history", "/freezes", "/docs/guide"])

@@ -95,8 +95,9 @@ public sealed class OrderPageTests : IAsyncLifetime
         var day = FormattableString.Invariant($"{TimeProvider.System.GetUtcNow().AddDays(3):yyyy-MM-dd}");
         var request = await AskAsync(new { title = "Migrate", approvers = Approvers, notBefore = day + "T21:00:00Z", validForMs = Hour });
 
-        foreach (var path in (string[])[request, "/", "/embed/cards/" + request["/approvals/".Length..]])
+        foreach (var path in (string[])[request, "/"])
             (await ann.TextAsync(path)).ShouldMatch("can start between .*21:00.* and .*22:00", path);
+        (await ann.TextAsync("/embed/cards/" + request["/approvals/".Length..])).ShouldMatch("Start window.*21:00.* to .*22:00");
     }
 
     [Fact]
