@@ -23,6 +23,7 @@ internal static class StartText
         { Request.Administration: not null, CollectedAt: not null } => "The change has been applied.",
         { Request.Administration: null, RestoredAt: not null, CollectedAt: null, Result: null } =>
             "The action may have run, because the restore lost recent changes. Check before you request it again.",
+        { CollectedAt: null } when ManualRequests.IsManual(approval.Request) => null,
         { Request.Administration: not null, Revocation: not null } => "The change was not applied.",
         { Request.Administration: not null } => NotApplied,
         { Revocation: not null, CollectedAt: null, Result: null } => "No start was reported before the revocation.",

@@ -48,7 +48,7 @@ public sealed class FreezePageTests : IAsyncLifetime
         (await ann.GetAsync(lift)).Status.ShouldBe(403);
         (await olga.TextAsync(lift)).ShouldContain("1 request will be released");
         (await LocalSite.FollowAsync(olga, await LocalSite.SubmitAsync(olga, lift))).VisibleText().ShouldContain("Nothing is frozen");
-        await Eventually.Async(async () => (await ann.TextAsync(request)).Contains("Download receipt", StringComparison.Ordinal));
+        await Eventually.Async(async () => (await ann.TextAsync(request)).Contains("released from its hold", StringComparison.Ordinal));
         (await ann.TextAsync("/")).ShouldNotContain("frozen");
         (await olga.GetAsync(lift)).Status.ShouldBe(404);
     }

@@ -1,0 +1,17 @@
+using Approvals.Domain.Highlights;
+using Approvals.Domain.Requests;
+using Approvals.Facts.Notices;
+
+namespace Approvals.Facts;
+
+/// <summary>Recognizes requests such as an expense claim, for which the decision is the result. Only wording depends on this.</summary>
+public static class ManualRequests
+{
+    /// <summary>True for a person's request under a policy that names nothing for a program to start.</summary>
+    public static bool IsManual(ApprovalRequest request) =>
+        request is { Requester.IsUser: true, Policy: not null, WorkflowId: null, Concurrency: null, Execution: null, Administration: null }
+        && !RunIdentity.HasCommand(request);
+
+    /// <summary>True if the request's form has an amount of money. Equal values then suggest a duplicate, whatever the title is.</summary>
+    public static bool HasAmount(ApprovalRequest request) => request.Form?.Any(field => field.Kind == HighlightKind.Money) == true;
+}
