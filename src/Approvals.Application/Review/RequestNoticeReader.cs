@@ -52,10 +52,12 @@ public sealed class RequestNoticeReader(IRelatedRequests requests, IDisplayNames
             Predecessor = await requests.FindPredecessorAsync(approval, token),
         };
         var departed = await requests.HasStarterLeftAsync(approval, token) ? approval.Request.StartedBy : null;
-        List<Principal> named = [.. notices.Rejection?.Decision.By ?? [], .. remarks.Authors];
+        var quoted = new[] { notices.Rejection, notices.Duplicate }.OfType<Approval.Decided>().ToList();
+        List<Principal> named = [.. quoted.SelectMany(other => other.Decision.By), .. remarks.Authors];
         if (departed is not null)
             named.Add(departed);
-        var fullNames = await displayNames.TryFindAsync(named, notices.Rejection?.CreatedAt ?? approval.CreatedAt, token);
+        var namedAt = quoted.Select(other => other.CreatedAt).Append(approval.CreatedAt).Min();
+        var fullNames = await displayNames.TryFindAsync(named, namedAt, token);
         var names = ShownNames.WholeOf(named, fullNames);
         var group = groups is null ? null : await groups.FindAsync(approval, token);
         var order = OrderNotices.Of(approval with { Group = group });

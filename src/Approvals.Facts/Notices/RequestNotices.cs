@@ -2,6 +2,7 @@ using Approvals.Common.Json;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Reporting;
+using Approvals.Facts.Summary;
 
 namespace Approvals.Facts.Notices;
 
@@ -24,6 +25,11 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
         .Where(other => (IsIdentical(other) || IsPrevious(other) || IsAlike(other)) && !IsSettled(other))
         .MaxBy(other => (IsIdentical(other) || IsPrevious(other), other.Decision.At));
 
+    /// <summary>An approval of the same manual request. No start is ever reported for it, so the approval itself counts.</summary>
+    public Approval.Decided? Duplicate => field ??= Known.OfType<Approval.Decided>()
+        .Where(other => IsApproved(other) && IsDuplicate(other))
+        .MaxBy(other => other.Decision.At);
+
     /// <summary>The requests of other requesters count only if the reader may see them.</summary>
     private IEnumerable<Approval> Known =>
         related.Where(other => other.Request.Administration is null && (HasSameRequester(other) || mayRead(other)));
@@ -33,8 +39,9 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     /// <param name="departed">The user who started the request, if they have been deactivated.</param>
     public IReadOnlyList<RequestNotice> List(Principal? departed, ShownNames names, CancellationToken cancellationToken)
     {
+        var repeated = AlreadyRan() ?? AlreadyApproved(names);
         RequestNotice?[] notices =
-            [Rejected(names, cancellationToken), Revoked(), AlreadyRan(), Newer(), ChangedRun(), Departed(departed, names)];
+            [Rejected(names, cancellationToken), Revoked(), repeated, Newer(), ChangedRun(), Departed(departed, names)];
         return [.. notices.OfType<RequestNotice>()];
     }
 
@@ -101,6 +108,23 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
             _ => ("already ran", " and succeeded."),
         };
         return new RequestNotice($"{subject} {verb}") { At = RunTimeOf(last), Detail = detail, Related = last.Id };
+    }
+
+    private RequestNotice? AlreadyApproved(ShownNames names)
+    {
+        if (Duplicate is not { } earlier)
+            return null;
+        var subject = HasSameText(earlier) ? "The same request" : "A request with the same values";
+        if (!mayRead(earlier))
+            return new RequestNotice($"{subject} was already approved");
+
+        var decision = DecisionSummary.Of(earlier, MostNames);
+        return new RequestNotice($"{subject} was already approved {decision.How.ToText(names)}")
+        {
+            At = decision.At,
+            Detail = NoticeText.Quotation(decision.Reason?.ToText(names)),
+            Related = earlier.Id,
+        };
     }
 
     private string SubjectOfRun(Approval earlier)
@@ -173,9 +197,19 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
         var request = approval.Request;
         if (!IsIdentical(other) || !request.Context.Parse().Members().Any())
             return false;
-        var hasSameText = other.Request.Title == request.Title && other.Request.Description == request.Description;
-        return hasSameText || RunIdentity.HasCommand(request);
+        return HasSameText(other) || RunIdentity.HasCommand(request);
     }
+
+    private bool IsDuplicate(Approval other)
+    {
+        var request = approval.Request;
+        if (!ManualRequests.IsManual(request) || other.Request.Policy?.Name != request.Policy?.Name)
+            return false;
+        return IsIdentical(other) && (HasSameText(other) || ManualRequests.HasAmount(request));
+    }
+
+    private bool HasSameText(Approval other) =>
+        other.Request.Title == approval.Request.Title && other.Request.Description == approval.Request.Description;
 
     private bool IsAlike(Approval other) => HasSameOrigin(other)
         && (other.Request.Title == approval.Request.Title

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Approvals.Application.Reading;
 using Approvals.Domain;
+using Approvals.Facts;
 using Approvals.Facts.Notices;
 using Approvals.Storage.Keys;
 using Approvals.Storage.People;
@@ -22,7 +23,7 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
             workflowId = request.WorkflowId ?? "",
             jobId = request.JobId ?? "",
             hash = $"%{request.ContextHash}%",
-            hasCommand = RunIdentity.HasCommand(request),
+            anyTitle = RunIdentity.HasCommand(request) || ManualRequests.HasAmount(request),
             previous = Guid.TryParse(request.Tags.GetValueOrDefault(RequestNotices.PreviousTag), out var named) ? named : approval.Id,
         };
         var found = await database.Lists.QueryAsync(sql, values, Read, cancellationToken);
@@ -62,7 +63,7 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
             UNION SELECT id FROM (
               SELECT id FROM recent WHERE status = 'approved' AND title = @Title ORDER BY decided_at DESC LIMIT 1) approved
             UNION SELECT id FROM (
-              SELECT id FROM recent n WHERE status = 'approved' AND (title = @Title OR @hasCommand)
+              SELECT id FROM recent n WHERE status = 'approved' AND (title = @Title OR @anyTitle)
                 AND (SELECT r.request LIKE @hash FROM approval_requests r WHERE r.id = n.id)
               ORDER BY decided_at DESC LIMIT 3) repeated
             UNION SELECT id FROM (

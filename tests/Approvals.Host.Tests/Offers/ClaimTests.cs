@@ -1,0 +1,114 @@
+using Approvals.Host.Tests.Accounts;
+using Approvals.Host.Tests.Browser.Support;
+using Approvals.Testing;
+
+namespace Approvals.Host.Tests.Offers;
+
+/// <summary>An expense claim, from its approval to a second submission.</summary>
+[Trait("Tier", "Exhaustive")]
+public sealed class ClaimTests : IAsyncLifetime
+{
+    private const string Comment = "Only 59 EUR will be paid";
+
+    private LocalSite site = null!;
+    private BrowserClient rita = null!;
+    private BrowserClient ann = null!;
+
+    public async Task InitializeAsync()
+    {
+        site = await LocalSite.StartAsync("sqlite");
+        rita = await site.JoinAsync("rita@example.com", ["requester"]);
+        ann = await site.JoinAsync("ann@example.com");
+        await PutPolicyAsync("user:ann@example.com");
+    }
+
+    public async Task DisposeAsync()
+    {
+        rita.Dispose();
+        ann.Dispose();
+        await site.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task Comment_of_an_approval_appears_once_on_each_page_of_the_requester()
+    {
+        var id = await ApprovedClaimAsync();
+
+        await Eventually.Async(async () => (await rita.TextAsync("/notifications")).Contains("Approved by", StringComparison.Ordinal));
+        foreach (var path in (string[])["/notifications", "/requests", "/approvals/" + id, "/embed/cards/" + id])
+            (await rita.TextAsync(path)).Split(Comment).Length.ShouldBe(2, path);
+    }
+
+    [Fact]
+    public async Task Approved_claim_mentions_no_start_and_only_its_own_receipt()
+    {
+        var page = await rita.TextAsync("/approvals/" + await ApprovedClaimAsync());
+
+        page.ShouldNotContain("No start");
+        page.ShouldNotContain("Download receipt");
+        page.ShouldMatch("(?s)Receipt.*Details.*Download signed decision");
+    }
+
+    [Theory]
+    [InlineData("Train ticket", "The same request")]
+    [InlineData("Trip to Berlin", "A request with the same values")]
+    public async Task Repeated_claim_says_who_already_approved_it(string title, string subject)
+    {
+        await ApprovedClaimAsync();
+
+        var id = await ClaimAsync(title);
+
+        var notice = $"{subject} was already approved by ann@example.com on .*{Comment}";
+        (await rita.TextAsync("/approvals/" + id)).ShouldMatch(notice);
+        (await ann.TextAsync("/approvals/" + id)).ShouldMatch(notice);
+        (await ann.TextAsync("/embed/cards/" + id)).ShouldMatch(notice);
+    }
+
+    [Fact]
+    public async Task Another_amount_and_a_revoked_approval_are_not_duplicates()
+    {
+        var first = await ApprovedClaimAsync();
+        (await ann.TextAsync("/approvals/" + await ClaimAsync(amount: 90))).ShouldNotContain("already approved");
+
+        (await ann.CallAsync(HttpMethod.Post, $"/api/approvals/{first}/revoke", new { reason = "Mistake" })).Status.ShouldBe(200);
+
+        (await ann.TextAsync("/approvals/" + await ClaimAsync())).ShouldNotContain("already approved");
+    }
+
+    [Fact]
+    public async Task Approver_who_may_not_read_the_first_claim_learns_only_that_it_was_approved()
+    {
+        await ApprovedClaimAsync();
+        using var bob = await site.JoinAsync("bob@example.com");
+        await PutPolicyAsync("user:bob@example.com");
+
+        var page = await bob.TextAsync("/approvals/" + await ClaimAsync());
+
+        page.ShouldContain("The same request was already approved.");
+        page.ShouldNotContain(Comment);
+    }
+
+    private async Task PutPolicyAsync(string approver)
+    {
+        object[] form =
+        [
+            new { name = "amount", label = "Amount", type = "money", currency = "EUR" },
+            new { name = "receipt", label = "Receipt", type = "link" },
+        ];
+        var policy = new { everyone = true, approvers = new[] { approver }, form };
+        (await site.CallAsync(LocalSite.Operator, HttpMethod.Put, "/api/policies/expenses", policy)).Status.ShouldBeOneOf(200, 201);
+    }
+
+    private async Task<string> ClaimAsync(string title = "Train ticket", int amount = 89)
+    {
+        var body = new { title, policy = "expenses", context = new { amount, receipt = "https://example.com/ticket.pdf" } };
+        return (await rita.CallAsync(HttpMethod.Post, "/api/approvals", body)).Json.GetProperty("id").GetString()!;
+    }
+
+    private async Task<string> ApprovedClaimAsync()
+    {
+        var id = await ClaimAsync();
+        (await ann.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/approve", new { comment = Comment })).Status.ShouldBe(200);
+        return id;
+    }
+}
