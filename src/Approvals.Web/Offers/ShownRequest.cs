@@ -69,6 +69,8 @@ public sealed record ShownRequest(MarkupString Html, ApproveOffer Offer)
     {
         var source = context.RequestServices.GetRequiredService<RequestNoticeReader>();
         var notices = await source.ReadAsync(approval, reader, context.RequestAborted);
+        // The page reads the time zone only after this content has been rendered.
+        await ReaderTimeZone.FindAsync(context);
         var content = new RequestContent(approval.Request, notices, Markdown.Split, context.Zone(), context.RequestAborted);
         return (content, notices);
     }
