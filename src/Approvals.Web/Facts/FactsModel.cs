@@ -60,6 +60,7 @@ public sealed record FactsModel
             _ => Comparison.None,
         };
         ShowsChanges = facts.Highlights.Count == 0 && Comparison == Comparison.Changed && Changed.Count is > 0 and <= MostInBrief;
+        LeadsWithArtifacts = facts.Highlights.Count == 0 && RunIdentity.HasCommand(masked.Request);
         Brief = facts.Highlights.Count > 0 || ShowsChanges ? facts.Highlights : [.. facts.Values.Take(MostInBrief).Select(BriefItem.Of)];
         Former = Comparison == Comparison.Changed && masked.Request.Highlights is { Count: > 0 } highlights
             ? [.. Brief.Zip(HighlightReader.Read(maskedEarlier!.Request with { Highlights = highlights }, cancellationToken), FormerOf)]
@@ -118,6 +119,9 @@ public sealed record FactsModel
 
     /// <summary><see cref="Changed"/> without what <see cref="Former"/> shows.</summary>
     public IReadOnlyList<Fact> ChangedBelow { get; }
+
+    /// <summary>True for a command without highlights. Its values describe where it comes from, so they follow what will run.</summary>
+    public bool LeadsWithArtifacts { get; }
 
     /// <summary>True if the changes are what people see first.</summary>
     public bool ShowsChanges { get; }

@@ -41,6 +41,10 @@ internal static class OutcomePreview
         return Sentence.Of($"After yours, {missing} needed{progress.InStage(view.Stage)} from {waiting}.");
     }
 
+    /// <summary>The text for a person who can only reject. For a request on hold, the text about the hold gives the reason.</summary>
+    public static string OnlyReject(string reason, RequestSummary summary) =>
+        summary.NeedsVotes ? $"{reason} You can still reject the request." : "You can still reject the request.";
+
     /// <summary>Why the request waits for this person.</summary>
     public static Sentence WhyYou(Approval approval, Caller caller)
     {
