@@ -1,0 +1,59 @@
+using Approvals.Channels.GitHub;
+using Approvals.Channels.Templates;
+using Approvals.Channels.Tests.Support;
+using Approvals.Domain;
+using Approvals.Domain.Notifications;
+using Approvals.Domain.Participants;
+using Approvals.Domain.Principals;
+using Approvals.Facts.Summary;
+
+namespace Approvals.Channels.Tests.Templates;
+
+/// <summary>Every channel lays out the same summary of a decision.</summary>
+public sealed class DecisionMessageTests
+{
+    private const string Comment = "Only 59 EUR will be paid";
+
+    private static readonly Caller Bob = new(Principal.User("bob@example.com"), [], Roles.Approver);
+
+    [Fact]
+    public void Comment_of_an_approval_appears_wherever_the_reason_of_a_rejection_does()
+    {
+        foreach (var decided in new[] { Messages.Rejected(reason: Comment), Messages.Pending(null, Approve(Messages.Ann, Comment)) })
+        {
+            var model = Messages.ModelOf(Messages.About(decided, MessageTemplates.Decided));
+            foreach (var part in TemplatePart.All.Where(part => part != TemplatePart.EmailSubject))
+                TemplateStore.RenderBuiltIn(part, MessageTemplates.Decided, model).Split(Comment).Length.ShouldBe(2, part.ToString());
+            DecisionText.Comment((Approval.Decided)decided, counts: true, page: null).ShouldContain(Comment);
+        }
+    }
+
+    [Fact]
+    public void Comments_of_several_approvers_have_one_line_for_each_author()
+    {
+        var approved = Messages.Pending(Messages.RequestOfBoth, Approve(Messages.Ann, "Half\nbob: All"), Approve(Bob, Comment));
+
+        ReasonOf(approved).ShouldBe($"ann@example.com: Half bob: All\nbob@example.com: {Comment}");
+    }
+
+    [Fact]
+    public void Comment_of_an_earlier_approver_is_not_the_reason_of_a_rejection()
+    {
+        var rejection = new ApprovalCommand.CastVote(Bob, Verdict.Reject) { Reason = "No receipt" };
+
+        ReasonOf(Messages.Pending(Messages.RequestOfBoth, Approve(Messages.Ann, Comment), rejection)).ShouldBe("No receipt");
+    }
+
+    [Fact]
+    public void Secret_in_a_comment_is_masked()
+    {
+        var token = "ghp_" + string.Concat(Enumerable.Repeat("a1B2c3", 6));
+
+        ReasonOf(Messages.Pending(null, Approve(Messages.Ann, "Use " + token))).ShouldNotContain(token);
+    }
+
+    private static ApprovalCommand.CastVote Approve(Caller voter, string comment) => new(voter, Verdict.Approve) { Comment = comment };
+
+    private static string ReasonOf(Approval approval) =>
+        new RequestSummary(approval, approval.UpdatedAt).Decision!.Reason!.ToText(person => person.Name);
+}
