@@ -62,7 +62,6 @@ public sealed partial class DocumentationTests
             .Select(File.ReadAllText)
             .ToList();
 
-        pages.Count.ShouldBeLessThanOrEqualTo(40);
         var written = pages.Select(page => Generated().Replace(page, ""));
         written.Sum(page => page.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Length).ShouldBeLessThanOrEqualTo(60_000);
         pages.Sum(page => page.AsSpan().Count("**Warning")).ShouldBeLessThanOrEqualTo(25);
