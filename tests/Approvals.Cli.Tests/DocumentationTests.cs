@@ -28,6 +28,20 @@ public sealed partial class DocumentationTests
     }
 
     [Theory]
+    [InlineData("2026-01-31")]
+    [InlineData("2026-01-31T22:00")]
+    [InlineData("2026-01-31T22:00+01:00")]
+    [InlineData("2026-01-31T22:00-05:00")]
+    [InlineData("2026-01-31T09:30:00Z")]
+    [InlineData("00:30:00")]
+    public void Example_time_is_one_code_span(string time)
+    {
+        var root = new RootCommand { new Option<string>("--at") { Description = $"A time, such as {time}.", Recursive = true } };
+
+        CommandReference.GlobalOptions(root).ShouldContain($"such as `{time}`.", Case.Sensitive);
+    }
+
+    [Theory]
     [MemberData(nameof(Examples))]
     public void Example_can_be_run(string line)
     {

@@ -67,9 +67,12 @@ internal static partial class CommandReference
 
     private static string Table(string heading, IEnumerable<string> rows) => string.Concat(rows) is { Length: > 0 } body ? $"| {heading} | Description |\n|---|---|\n{body}" : "";
 
-    /// <summary>The parts of help text to format as code: quoted commands, options, variables, principals, file references, URLs and JSON.</summary>
+    /// <summary>
+    /// The parts of help text to format as code: quoted commands, times, options, variables, principals, file references, URLs and JSON.
+    /// </summary>
     [GeneratedRegex(
-        @"(?<= )'(?<code>[^']+)'|(?<code>\w+='[^']+'|--[a-z-]+|-o json|\b[A-Z]+(_[A-Z]+)+|\b\w+(:\w+)+|(KEY=)?@(FILE|-)|http://[\w:]+|\[\{.*\}\]|(?<= )[*-](?= ))",
+        @"(?<= )'(?<code>[^']+)'|(?<code>\d{4}-\d\d-\d\d(T\d\d(:\d\d)+(Z|[+-]\d\d:\d\d)?)?"
+            + @"|\w+='[^']+'|--[a-z-]+|-o json|\b[A-Z]+(_[A-Z]+)+|\b\w+(:\w+)+|(KEY=)?@(FILE|-)|http://[\w:]+|\[\{.*\}\]|(?<= )[*-](?= ))",
         RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Code();
 }
