@@ -1,5 +1,5 @@
 FreezeSpec:
-  description: The parameters for starting or planning a [freeze](../rules/policies.md#freezes).
+  description: The parameters for starting or planning a [freeze](../rules/freezes.md).
   fields:
     reason: The explanation that everyone sees in a banner, up to 500 characters.
     policies: The names of 1 to 200 policies whose requests to hold. If omitted, the freeze covers all requests, subject to `except`.

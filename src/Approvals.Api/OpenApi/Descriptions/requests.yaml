@@ -39,7 +39,7 @@ CreateApprovalRequest:
     remindBeforeMs: The times before the deadline at which to send reminders.
     waitsForMs: How long the client waits. After this time the request is rejected, regardless of the policy and `timeoutAction`.
     notBefore: >-
-      The [start time](../rules/policies.md#start-times): a timestamp with an offset, at most a year ahead.
+      The [start time](../rules/freezes.md#start-times): a timestamp with an offset, at most a year ahead.
     validForMs: How long the approval stays valid after the decision, or after `notBefore` if that is set. By default, it does not expire.
     allowance: The allowance that approvers can grant. Only a [named policy](../rules/policies.md) can offer one.
     notifyUsers: Email addresses to notify in addition to the approvers.
