@@ -30,8 +30,8 @@ ApprovalView:
       initiator. Null if the initiator is unknown.
     alsoStartedBy: Other names of people who started the run. They gain no access, and cannot vote unless `allowSelfApproval` is true.
     starters: >-
-      The people whom the [starters](requests.md#starters) exclude from voting. Null unless a service's request names starters, and for
-      requests created before version 0.5.0.
+      The people whom the [initiators](requests.md#initiators) exclude from voting. Null unless a service's request names initiators,
+      and for requests created before version 0.5.0.
     workload: The issuer and verified claims of the requester's workload token. Null if the requester used another credential.
     policy: The named policy and version that set the rules. Null if the request has no named policy.
     administration: >-
@@ -270,7 +270,7 @@ StartersView:
   description: The people who cannot vote because they started the run, as known when the request was created.
   fields:
     excluded: The known people who cannot vote. Empty if the request allows self-approval.
-    unmatched: The starters that matched no known person.
+    unmatched: The initiators that matched no known person.
     summary: Both lists as text for approvers and logs.
 
 WorkloadView:

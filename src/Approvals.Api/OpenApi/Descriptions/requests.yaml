@@ -169,5 +169,5 @@ CreatePreview:
     routing: Explains which stages would apply and how their approvers were chosen. Absent if no condition, lookup or fallback is involved.
     skippedStages: The stages that would apply but be skipped, such as by auto-approval. Absent if there are none.
     unchecked: The reasons of the `autoReject` rules that the server could not evaluate. Approvers must check these rules themselves.
-    starters: The people who could not vote because they started the run. Absent unless a service's request names starters.
+    starters: The people who could not vote because they started the run. Absent unless a service's request names initiators.
     hold: The freeze or start time that would delay approval. Absent if there is none.
