@@ -14,7 +14,8 @@ public sealed class AdminGuideTests : IDisposable
     public void Settings_for_sign_in_and_channels_are_accepted()
     {
         Accept(Lines("operate/sign-in", "Okta")).Auth.Oidc.ShouldNotBeNull();
-        Accept(Lines("operate/email")).Channels.Email.IsConfigured.ShouldBeTrue();
+        Accept(Lines("operate/email", "Authenticate with OAuth (Microsoft 365)")).Channels.Email.IsConfigured.ShouldBeTrue();
+        Accept(Lines("operate/email", "Authenticate with a password")).Channels.Email.IsConfigured.ShouldBeTrue();
         Accept(Lines("operate/slack", "Create the Slack app")).Channels.Slack.TakesDecisions.ShouldBeTrue();
         Accept(Lines("integrate/webhooks")).Channels.Webhook.Endpoints.Keys.ShouldBe(["deployments"]);
     }
@@ -73,6 +74,7 @@ public sealed class AdminGuideTests : IDisposable
         foreach (var secret in new[] { "oidc-secret", "slack-token", "slack-signing-secret", "smtp-password", "webhook-secret", "protection-key", "scim-token" })
             command.Write(secret, "whsec_c2VjcmV0LXNlY3JldC1zZWNyZXQtc2VjcmV0");
         command.Write("admin-key", "ak_" + new string('0', 48));
+        command.Write("mail-client-secret", "client-secret");
         command.Write("slack-app-token", "xapp-1-token");
         command.Write("teams-url", "https://teams.example.com/workflow");
         command.Write("discord-url", "https://discord.example.com/api/webhooks/1/token");
