@@ -39,7 +39,7 @@ CreateApprovalRequest:
     remindBeforeMs: The times before the deadline at which to send reminders.
     waitsForMs: How long the client waits. After this time the request is rejected, regardless of the policy and `timeoutAction`.
     notBefore: >-
-      The [start time](../rules/policies.md#start-times): a timestamp with an offset, at most a year ahead.
+      The [start time](../rules/freezes.md#start-times): a timestamp with an offset, at most a year ahead.
     validForMs: How long the approval stays valid after the decision, or after `notBefore` if that is set. By default, it does not expire.
     allowance: The allowance that approvers can grant. Only a [named policy](../rules/policies.md) can offer one.
     notifyUsers: Email addresses to notify in addition to the approvers.
@@ -169,5 +169,5 @@ CreatePreview:
     routing: Explains which stages would apply and how their approvers were chosen. Absent if no condition, lookup or fallback is involved.
     skippedStages: The stages that would apply but be skipped, such as by auto-approval. Absent if there are none.
     unchecked: The reasons of the `autoReject` rules that the server could not evaluate. Approvers must check these rules themselves.
-    starters: The people who could not vote because they started the run. Absent unless a service's request names starters.
+    starters: The people who could not vote because they started the run. Absent unless a service's request names initiators.
     hold: The freeze or start time that would delay approval. Absent if there is none.
