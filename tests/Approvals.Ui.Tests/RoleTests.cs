@@ -163,7 +163,7 @@ public sealed class RoleTests : IAsyncLifetime
         await Expect(aldo.Link("Without a policy")).ToBeVisibleAsync();
         await aldo.PressOnAsync(aldo.Page.Locator(".more-filters > summary"));
         await aldo.ChooseAsync(aldo.Page.Locator("select[name=policy]"), "payouts");
-        await aldo.ChooseAsync(aldo.Page.Locator("select[name=cause]"), "Votes");
+        await aldo.ChooseAsync(aldo.Page.Locator("select[name=status]"), "Decided by votes");
         await aldo.PressOnAsync(aldo.Page.Locator("input[name=q]"));
         await Expect(aldo.Page.Locator("tbody tr")).ToHaveCountAsync(1);
         (await aldo.ViolationsAsync("the history")).ShouldBeEmpty();

@@ -1,7 +1,6 @@
 using System.Globalization;
 using Approvals.Api.Reading;
 using Approvals.Application.Reading;
-using Approvals.Domain;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -15,9 +14,7 @@ namespace Approvals.Web.History;
 /// <summary>The filters and the order in the address of the history page. Days are whole days in the time zone of the reader; the last day is included.</summary>
 public sealed record HistoryView
 {
-    public ApprovalStatus? Status { get; init; }
-
-    public EffectiveStatus? EffectiveStatus { get; init; }
+    public StatusFilter Status { get; init; } = StatusFilter.Any;
 
     public DateOnly? From { get; init; }
 
@@ -30,8 +27,6 @@ public sealed record HistoryView
     public bool IsOwn { get; init; }
 
     public string? Policy { get; init; }
-
-    public Cause? Cause { get; init; }
 
     /// <summary>The choice in the URL. See <see cref="ShownAutomatic"/> for the one in effect.</summary>
     public AutomaticChoice Automatic { get; init; } = AutomaticChoice.Default;
@@ -80,14 +75,12 @@ public sealed record HistoryView
 
         var view = new HistoryView
         {
-            Status = query.Word("status", HistoryQuery.Statuses, null),
-            EffectiveStatus = query.Word("effectiveStatus", HistoryQuery.EffectiveStatuses, null),
+            Status = StatusFilter.Read(query),
             From = from,
             To = to,
             IsByCreation = query.Word("dates", DateKinds, false),
             IsOwn = query.Flag("own"),
             Policy = query.Text("policy"),
-            Cause = query.Word("cause", HistoryQuery.Causes, null),
             Automatic = AutomaticChoice.Read(query),
             Requester = query.Principal("requester"),
             Approver = query.Principal("approver"),
@@ -103,7 +96,7 @@ public sealed record HistoryView
         view = view with
         {
             Unread = query.InvalidValues,
-            IsSpecific = view.Cause is not null || words.Any(IsId),
+            IsSpecific = view.Status.DecidedBy is not null || words.Any(IsId),
             Text = Readable("q", view.Text),
             WorkflowId = Readable("workflow", view.WorkflowId),
             Policy = Readable("policy", view.Policy),
@@ -116,15 +109,15 @@ public sealed record HistoryView
         {
             Filter = new HistoryFilter
             {
-                Status = view.Status,
-                EffectiveStatus = view.EffectiveStatus,
+                Status = view.Status.Outcome,
+                EffectiveStatus = view.Status.Effective,
                 From = view.IsByCreation ? null : start,
                 To = view.IsByCreation ? null : end,
                 CreatedFrom = view.IsByCreation ? start : null,
                 CreatedTo = view.IsByCreation ? end : null,
                 IsOwn = view.IsOwn,
                 Policy = view.Policy,
-                Cause = view.Cause,
+                Cause = view.Status.DecidedBy,
                 IsAutomatic = view.ShownAutomatic.IsAutomatic,
                 Requester = view.Requester,
                 Approver = view.Approver,
@@ -181,15 +174,15 @@ public sealed record HistoryView
     private IEnumerable<KeyValuePair<string, string?>> Parts(string workflow, string? from, string? to, string? automatic) =>
     [
         new("q", Text),
-        new("status", Status is { } status ? DisplayText.Lower(status) : null),
-        new("effectiveStatus", EffectiveStatus is { } effective ? DisplayText.Lower(effective) : null),
+        new("status", Status.Outcome is { } status ? DisplayText.Lower(status) : null),
+        new("effectiveStatus", Status.Effective is { } effective ? DisplayText.Lower(effective) : null),
         new("from", from),
         new("to", to),
         new("requester", Requester?.Text),
         new("approver", Approver?.Text),
         new(workflow, WorkflowId),
         new("policy", Policy),
-        new("cause", Cause is { } cause ? DisplayText.Lower(cause) : null),
+        new("cause", Status.DecidedBy is { } cause ? DisplayText.Lower(cause) : null),
         new(AutomaticChoice.Parameter, automatic),
         new("own", IsOwn ? "true" : null),
         new("tag", Tag),

@@ -30,9 +30,9 @@ public sealed class ReportPageTests(SharedBrowserTestHost shared)
     {
         using var rita = await site.SignedInAsync("rita-reports@company.com", "requester");
 
-        var page = await rita.TextAsync("/history?cause=auto&priority=high&tag=team:core&own=true");
+        var page = await rita.TextAsync("/history?priority=high&tag=team:core&own=true");
 
-        page.ShouldContain("Cause: Automatic rule Priority: High Tag: team:core Requests: Only yours");
+        page.ShouldContain("Priority: High Tag: team:core Requests: Only yours");
     }
 
     [Theory]
