@@ -77,7 +77,7 @@ public sealed class PolicyPageTests(SharedBrowserTestHost shared)
         var timeline = (await ann.GetAsync($"/approvals/{id}/timeline")).TextWithIcons();
         foreach (var said in new[] { "[service] ci-policy created the request under policy production-deploy, version 3 and reported that eva started the run", "ann-policy approved", "was approved", "redeemed this approval for vault" })
             timeline.ShouldContain(said);
-        (await ann.TextAsync("/history?requester=service%3Aci-policy")).ShouldContain("Policy production-deploy, version 3");
+        (await ann.GetAsync("/history?requester=service%3Aci-policy")).Text.ShouldContain("Policy production-deploy, version 3");
     }
 
     [Fact]
