@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using Approvals.Common.Text;
 using Approvals.Domain.Conditions;
+using Approvals.Domain.Highlights;
 using Approvals.Domain.Json;
 using Approvals.Domain.Requests;
 
@@ -21,7 +22,7 @@ public static class SearchWords
     /// Increase this number when other words are stored. An index that was built with a lower number is then rebuilt. Add a migration that an older
     /// program can take back, and let its undo set <c>approval_search_version</c> to 0, so that the older program builds its own index again.
     /// </summary>
-    public const int Version = 4;
+    public const int Version = 5;
 
     /// <summary>Longer words are cut, in the index and in the query.</summary>
     public const int MaxLength = 64;
@@ -77,13 +78,13 @@ public static class SearchWords
     };
 
     /// <summary>
-    /// The words that are stored for an approval: those of its title, workflow, job, tags, link, policy, requester, initiator, highlighted values and
-    /// description. Its id is not among them, because the database has an index on it already (<see cref="IdIn"/>).
+    /// The words that are stored for an approval: those of its title, workflow, job, tags, link, policy, requester, initiator, highlighted values,
+    /// form numbers and description. Its id is not among them, because the database has an index on it already (<see cref="IdIn"/>).
     /// </summary>
     public static IReadOnlyList<string> Of(ApprovalRequest request) => Of(
         [
             request.Title, request.WorkflowId, request.JobId, .. request.Tags.Select(tag => $"{tag.Key}:{tag.Value}"), request.Link, request.Policy?.Name,
-            .. HighlightedValues(request), request.Description,
+            .. HighlightedValues(request), .. FormNumbers(request), request.Description,
         ],
         request.Initiator is { } initiator ? [request.Requester.Name, initiator.Name] : [request.Requester.Name]);
 
@@ -103,6 +104,21 @@ public static class SearchWords
         var context = request.Context.Parse();
         return highlights.SelectMany(highlight => new[] { highlight.Path, highlight.Before, highlight.After }).OfType<string>().Select(pointer => JsonPointer.Find(context, pointer))
             .Where(value => value?.ValueKind is JsonValueKind.String or JsonValueKind.Number).Select(value => value.ToString()!).Where(text => text.Length <= MaxHighlighted);
+    }
+
+    /// <summary>Each amount or number, as typed and as displayed. Strings are left out, because they can contain masked secrets.</summary>
+    private static IEnumerable<string?> FormNumbers(ApprovalRequest request)
+    {
+        if (request.Form is null)
+            yield break;
+        var context = request.Context.Parse();
+        foreach (var field in request.Form.Where(field => field.Kind is HighlightKind.Money or HighlightKind.Number))
+        {
+            if (JsonPointer.Find(context, field.Path) is not { ValueKind: JsonValueKind.Number } number)
+                continue;
+            yield return number.GetRawText();
+            yield return field.Format(number);
+        }
     }
 
     /// <param name="names">No word starts in the domain of an email address, because a company's domain would match every request.</param>

@@ -18,7 +18,7 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time, ILo
         [NewFeature.LocalAccounts] = new(database, time, log, since: 32),
         [NewFeature.Routing] = new(database, time, log, since: 34),
         [NewFeature.Revocations] = new(database, time, log, since: 34),
-        [NewFeature.SearchWords] = new(database, time, log, since: 35),
+        [NewFeature.SearchWords] = new(database, time, log, since: 56),
         [NewFeature.PolicyWarnings] = new(database, time, log, since: 36),
         [NewFeature.VotesAfterReset] = new(database, time, log, since: 36),
         [NewFeature.StrictPolicies] = new(database, time, log, since: 38),

@@ -31,6 +31,9 @@ internal sealed class SearchRebuild(SqlDatabase database, IOlderVersions olderVe
         var (stored, pass) = await ReadAsync(cancellationToken);
         if (stored > SearchWords.Version || (stored == SearchWords.Version && pass is null && !isOlderNodeUp))
             return RebuildStep.Complete;
+        // Older nodes report any unfinished pass as an incomplete index, and would keep doing so after an abandoned upgrade.
+        if (isOlderNodeUp && pass is null && stored == SearchWords.Version - 1)
+            return RebuildStep.WaitsForOlderNodes;
         // The stored version changes if an older server has rebuilt the index by its own rules since the pass began.
         if (pass is null || pass.FromVersion != stored)
             return await BeginAsync(stored, pass, cancellationToken);
