@@ -13,7 +13,7 @@ public sealed record PendingFilter
     /// <summary>True: only approvals that wait for the reader's vote.</summary>
     public bool Mine { get; init; }
 
-    /// <summary>Folded words. Each must be the id of the approval or the beginning of one of its <see cref="SearchWords"/>.</summary>
+    /// <summary>Folded words. Each is the ID, or starts one of the <see cref="SearchWords"/> or a word of the requester's name.</summary>
     public IReadOnlyList<string> Words { get; init; } = [];
 
     public Priority? Priority { get; init; }

@@ -12,7 +12,9 @@ namespace Approvals.Storage.Reading;
 internal static class ApprovalLists
 {
     /// <summary>The ranges of the list. A later range is read only while the page is not full.</summary>
-    public static IReadOnlyList<ListBuilder> Pending(ListDialect dialect, Caller reader, PendingFilter filter)
+    /// <param name="named">The result of <see cref="NamedRequesters.FindAsync"/>.</param>
+    public static IReadOnlyList<ListBuilder> Pending(
+        ListDialect dialect, Caller reader, PendingFilter filter, ILookup<string, string>? named = null)
     {
         if (filter.Mine && AssigneesOf(reader).Count == 0)
             return [];
@@ -23,12 +25,14 @@ internal static class ApprovalLists
             _ => new SortOrder("deadline"),
         };
         var ranges = KeysetRange.Of(order, filter.After, dialect.NullsComeLast);
-        return [.. ranges.Select(range => Pending(dialect, reader, filter, order, range))];
+        return [.. ranges.Select(range => Pending(dialect, reader, filter, named, order, range))];
     }
 
-    public static ListBuilder History(ListDialect dialect, Caller reader, HistoryFilter filter)
+    /// <param name="named">The result of <see cref="NamedRequesters.FindAsync"/>.</param>
+    public static ListBuilder History(ListDialect dialect, Caller reader, HistoryFilter filter, ILookup<string, string>? named = null)
     {
-        var (conditions, names) = Conditions(dialect, reader, filter.Words, filter.Priority, filter.Requester, filter.Tag, filter.Only);
+        var (conditions, names) = Conditions(dialect, reader, filter.Priority, filter.Requester, filter.Tag, filter.Only);
+        MatchSearch(dialect, conditions, filter.Words, named);
         MatchPolicy(dialect, conditions, filter.Policy);
         MatchInitiator(dialect, conditions, names, filter.Initiator);
         MatchDecision(dialect, conditions, filter);
@@ -80,9 +84,11 @@ internal static class ApprovalLists
             conditions.AddSet(EffectiveStatusSql.RevokedIds);
     }
 
-    private static ListBuilder Pending(ListDialect dialect, Caller reader, PendingFilter filter, SortOrder order, KeysetRange range)
+    private static ListBuilder Pending(
+        ListDialect dialect, Caller reader, PendingFilter filter, ILookup<string, string>? named, SortOrder order, KeysetRange range)
     {
-        var (conditions, names) = Conditions(dialect, reader, filter.Words, filter.Priority, filter.Requester, filter.Tag, filter.Only);
+        var (conditions, names) = Conditions(dialect, reader, filter.Priority, filter.Requester, filter.Tag, filter.Only);
+        MatchSearch(dialect, conditions, filter.Words, named);
         MatchPolicy(dialect, conditions, filter.Policy);
         MatchInitiator(dialect, conditions, names, filter.Initiator);
         if (filter.WorkflowId is not null)
@@ -181,8 +187,7 @@ internal static class ApprovalLists
 
     /// <summary>The filters that every list has, on <c>approval_requests r</c>.</summary>
     private static (SqlConditions Conditions, ReaderNames Names) Conditions(
-        ListDialect dialect, Caller reader, IReadOnlyList<string> words, Priority? priority, Principal? requester, string? tag,
-        IReadOnlyList<Guid>? only)
+        ListDialect dialect, Caller reader, Priority? priority, Principal? requester, string? tag, IReadOnlyList<Guid>? only)
     {
         var conditions = new SqlConditions();
         var names = new ReaderNames(reader, dialect, conditions.Parameters);
@@ -194,16 +199,24 @@ internal static class ApprovalLists
             conditions.And($"r.requester {names.IsPerson(requester, "requester")}");
         if (tag is not null)
             dialect.MatchTag(conditions, tag);
+        return (conditions, names);
+    }
+
+    private static void MatchSearch(
+        ListDialect dialect, SqlConditions conditions, IReadOnlyList<string> words, ILookup<string, string>? named)
+    {
         // An ID is found by the primary key, so the search index needs no entry for it.
         var ids = words.Select(SearchWords.IdIn).OfType<Guid>().ToList();
         foreach (var id in ids)
             conditions.LimitTo([id]);
         var prefixes = words.Where(word => SearchWords.IdIn(word) is null).SelectMany(SearchWords.Prefixes).Distinct(StringComparer.Ordinal).ToList();
-        if (prefixes.Count > 0)
-            dialect.MatchWords(conditions, prefixes);
+        var textOnly = prefixes.FindAll(prefix => named?.Contains(prefix) != true);
+        if (textOnly.Count > 0)
+            dialect.MatchWords(conditions, textOnly);
+        foreach (var prefix in prefixes.Except(textOnly, StringComparer.Ordinal))
+            dialect.MatchWordOrRequester(conditions, prefix, named![prefix]);
         if (words.Count > 0 && prefixes.Count + ids.Count == 0)
             conditions.LimitTo([]);
-        return (conditions, names);
     }
 
     /// <summary>Uses the expression of the index <c>approval_requests_policy</c>, because a database finds the index only by it.</summary>

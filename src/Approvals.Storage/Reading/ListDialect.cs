@@ -73,12 +73,31 @@ internal sealed class ListDialect(DbConnection connection)
         }
 
         for (var i = 0; i < words.Count; i++)
-        {
-            conditions.Parameters.Add($"word{i}", words[i]);
-            // The greatest code point is not a character, so it ends the range of the words with this prefix.
-            conditions.Parameters.Add($"wordEnd{i}", words[i] + "\U0010FFFF");
-            MatchRows(conditions, "approval_search", "s", $"s.word >= @word{i} AND s.word < @wordEnd{i}");
-        }
+            MatchRows(conditions, "approval_search", "s", HasPrefix(conditions, $"word{i}", words[i]));
+    }
+
+    /// <summary>Adds the condition that the approvals <c>r</c> contain a word with this prefix, or have one of these requesters.</summary>
+    public void MatchWordOrRequester(SqlConditions conditions, string word, IEnumerable<string> requesters)
+    {
+        var parameter = $"name{conditions.Sets.Count}";
+        conditions.Parameters.Add($"{parameter}Users", requesters.ToArray());
+        var isNamed = Sql.In($"@{parameter}Users");
+        var hasWord = HasPrefix(conditions, parameter, word);
+        // No search finds an erased approval, which has no words.
+        var hasAnyWord = Sql.Either("length(s.words) > 0", "true");
+        const string Words = "FROM approval_search s WHERE s.approval_id = r.id";
+        conditions.And($"(SELECT 1 {Words} AND ({hasWord} OR (r.requester {isNamed} AND {hasAnyWord})) LIMIT 1) IS NOT NULL");
+
+        // Pending and decided requests have separate indexes.
+        var set = $"""
+            SELECT s.approval_id FROM approval_search s WHERE {hasWord}
+            UNION ALL SELECT id FROM approval_requests WHERE requester {isNamed} AND status = 'pending'
+            UNION ALL SELECT id FROM approval_requests WHERE requester {isNamed} AND decided_at IS NOT NULL
+            """;
+        if (isSqlite)
+            conditions.AddSet(set);
+        else
+            AddGinSet(conditions, set);
     }
 
     /// <summary>
@@ -123,6 +142,21 @@ internal sealed class ListDialect(DbConnection connection)
             : Union(parts.Select(part => $"SELECT stream.* FROM {Sql.Items("@principals")} CROSS JOIN LATERAL (\n{stream("SELECT", "a.principal = item.value" + part)}\n) AS stream"));
 
         static string Union(IEnumerable<string> queries) => string.Join("\nUNION ALL\n", queries);
+    }
+
+    /// <summary>The condition that the row <c>s</c> of <c>approval_search</c> has a word with this prefix.</summary>
+    private string HasPrefix(SqlConditions conditions, string parameter, string prefix)
+    {
+        if (!isSqlite)
+        {
+            conditions.Parameters.Add(parameter, $"'{Quoted(prefix)}':*");
+            return $"s.words @@ {Opaque($"@{parameter}", "tsquery")}";
+        }
+
+        conditions.Parameters.Add(parameter, prefix);
+        // The greatest code point is not a character, so it ends the range of the words with this prefix.
+        conditions.Parameters.Add($"{parameter}End", prefix + "\U0010FFFF");
+        return $"s.word >= @{parameter} AND s.word < @{parameter}End";
     }
 
     /// <summary>Inside quotes only the quote and the backslash have a meaning in a <c>tsquery</c>.</summary>

@@ -50,7 +50,8 @@ internal sealed class ListSearch(DbConnection connection, Caller reader, ListPag
 
     private async Task AddPendingAsync(PendingFilter filter)
     {
-        var ranges = ApprovalLists.Pending(dialect, reader, filter);
+        var named = await NamedRequesters.FindAsync(connection, dialect.Sql, filter.Words, cancellationToken);
+        var ranges = ApprovalLists.Pending(dialect, reader, filter, named);
         if (ranges.Count == 0)
             return;
         var filters = ranges[0].Filters;
@@ -66,7 +67,8 @@ internal sealed class ListSearch(DbConnection connection, Caller reader, ListPag
 
     private async Task AddHistoryAsync(HistoryFilter filter)
     {
-        var list = ApprovalLists.History(dialect, reader, filter);
+        var named = await NamedRequesters.FindAsync(connection, dialect.Sql, filter.Words, cancellationToken);
+        var list = ApprovalLists.History(dialect, reader, filter, named);
         var indexes = new HistoryIndexes(dialect, reader, filter);
         var hasChoice = list.Filters.Ids is null && (list.Filters.Sets.Count > 0 || indexes.NarrowsTheList);
         var size = Math.Max(SmallestWindow, Growth * page.Missing);
@@ -81,7 +83,7 @@ internal sealed class ListSearch(DbConnection connection, Caller reader, ListPag
                 return;
 
             filter = filter with { After = window[^1] };
-            list = ApprovalLists.History(dialect, reader, filter);
+            list = ApprovalLists.History(dialect, reader, filter, named);
             indexes = new HistoryIndexes(dialect, reader, filter);
             // If this step has filled half of the page, the next one is cheaper than a slow set.
             var skipsSets = list.Filters.HasSlowSet && step < Steps && missingBefore - page.Missing >= page.Missing;

@@ -52,6 +52,10 @@ internal sealed class GrowingHistory(Database database) : IAsyncDisposable
             INSERT INTO approval_search (word, approval_id) SELECT 'zebra', id FROM approval_requests WHERE priority = 3;
             INSERT INTO approval_tags (name, value, approval_id) SELECT 'team', 'core', id FROM approval_requests WHERE priority = 3;
             """));
+        await ExecuteAsync($"""
+            INSERT INTO people (id, display_name, changed_at) VALUES ('{Guid.AllBitsSet}', 'Sam Ruiz', clock_timestamp());
+            INSERT INTO person_names (name, since, person_id) SELECT 'user:sam', {Dialect.Either("to_timestamp(0)", "0")}, id FROM people;
+            """);
         await AddAutomaticAsync("i % 10 = 1");
     }
 

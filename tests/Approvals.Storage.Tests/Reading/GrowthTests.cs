@@ -50,6 +50,8 @@ public sealed class GrowthTests(ITestOutputHelper output)
         ["period"] = All with { To = Middle },
         ["creation"] = All with { CreatedTo = Middle },
         ["rare word"] = All with { Words = ["zeb"] },
+        ["surname"] = All with { Words = ["ruiz"] },
+        ["surname and word"] = All with { Words = ["ruiz", "deploy"] },
         ["unknown word"] = All with { Words = ["unicorn"] },
         ["common word"] = All with { Words = ["git"] },
     };
@@ -107,7 +109,9 @@ public sealed class GrowthTests(ITestOutputHelper output)
     /// <summary>The page as one statement finds it, without the choice of an index.</summary>
     private static async Task<List<Guid>> ScanAsync(GrowingHistory history, Caller reader, HistoryFilter filter)
     {
-        var (sql, parameters) = ApprovalLists.History(new ListDialect(history.Connection), reader, filter).Keys(Limit);
+        var dialect = new ListDialect(history.Connection);
+        var named = await NamedRequesters.FindAsync(history.Connection, dialect.Sql, filter.Words, CancellationToken.None);
+        var (sql, parameters) = ApprovalLists.History(dialect, reader, filter, named).Keys(Limit);
         return [.. await history.Connection.QueryAsync(sql, parameters, row => row.GetGuid(0), CancellationToken.None)];
     }
 
