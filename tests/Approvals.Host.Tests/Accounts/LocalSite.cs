@@ -78,6 +78,18 @@ internal sealed class LocalSite(BrowserTestHost host) : IAsyncDisposable
         return browser;
     }
 
+    /// <summary>Adds a requester and approver who has a full name.</summary>
+    public async Task<BrowserClient> JoinWithFullNameAsync(string name, string displayName)
+    {
+        string[] roles = ["requester", "approver"];
+        var invited = await CallAsync(Operator, HttpMethod.Post, "/api/invitations", new { name, displayName, roles });
+        invited.Status.ShouldBe(201, invited.Text);
+        var browser = host.Visitor();
+        var link = new Uri(invited.Json.GetProperty("url").GetString()!).AbsolutePath;
+        (await SubmitAsync(browser, link, ("password", Password))).Status.ShouldBe(303);
+        return browser;
+    }
+
     /// <returns>The API path of the request.</returns>
     public async Task<string> AskAsync(params string[] approvers) =>
         "/api/approvals/" + (await CallAsync(Operator, HttpMethod.Post, "/api/approvals", new { title = "Deploy", approvers })).Json.GetProperty("id").GetString();
