@@ -28,6 +28,10 @@ internal sealed class MembershipStore(SqlDatabase database) : IMembershipStore
     /// <summary>True for a database that does not have the table of logins yet.</summary>
     public bool LacksLogins { get; init; }
 
+    /// <summary><c>lower</c> converts only ASCII letters in SQLite, and in PostgreSQL's C locale.</summary>
+    private string LowerDisplayName =>
+        dialect.Either("translate(lower(p.display_name), @upperWord, @word)", "unicode_lower(p.display_name)");
+
     public Task<IReadOnlyList<Principal>> ListNamesAsync(
         MembershipSources sources, Principal? group, Principal? after, int limit, CancellationToken cancellationToken)
     {
@@ -52,14 +56,15 @@ internal sealed class MembershipStore(SqlDatabase database) : IMembershipStore
               SELECT coalesce(min(CASE WHEN {MemberSql.StartsWith("n.name", "@name")} THEN n.name END), min(n.name)) AS name
               FROM people p JOIN person_names n ON n.person_id = p.id AND n.until IS NULL
               WHERE {MemberSql.StartsWith("n.name", "@name")}
-                OR {dialect.Either("strpos", "instr")}(' ' || lower(p.display_name), @word) > 0
+                OR {dialect.Either("strpos", "instr")}(' ' || {LowerDisplayName}, @word) > 0
               GROUP BY p.id
               UNION ALL
               SELECT k.person {dialect.Either("COLLATE \"C\"", "")} FROM known_people k
               WHERE {MemberSql.StartsWith("k.person", "@name")} AND NOT EXISTS (SELECT 1 FROM person_names n WHERE n.name = k.person)) found
             ORDER BY name LIMIT @limit
             """,
-            new { name = "user:" + prefix, word = " " + prefix, limit }, ReadName, cancellationToken);
+            new { name = "user:" + prefix, word = " " + prefix, upperWord = " " + prefix.ToUpperInvariant(), limit },
+            ReadName, cancellationToken);
 
     public async Task<IReadOnlyList<StoredMember>> LoadAsync(IReadOnlyCollection<Principal> names, CancellationToken cancellationToken)
     {

@@ -20,6 +20,7 @@ internal sealed class SqliteSession : IDisposable
             Connection.CreateFunction("now", () => time.GetUtcNow().ToUnixTimeMilliseconds());
             Connection.CreateFunction("clock_timestamp", () => time.GetUtcNow().ToUnixTimeMilliseconds());
             Connection.CreateFunction("date_trunc", (string _, long milliseconds) => milliseconds);
+            Connection.CreateFunction("unicode_lower", (string? text) => text?.ToLowerInvariant());
             Connection.CreateFunction("sha256", (string text) => HashChain.Sha256(text));
             foreach (var pragma in pragmas.Split(';', StringSplitOptions.TrimEntries))
                 Connection.Execute("PRAGMA " + pragma);

@@ -71,6 +71,8 @@ public sealed class NameCheck(IMembershipReader membership, NameSuggestions sugg
 
         if (isKnown)
             return null;
+        if (text.Kind == PickerKind.Person && await suggestions.WithFullNameAsync(text.Names[index], cancellationToken) is [var account])
+            return new NameWarning(index, $"{text.Names[index]} is a full name.", account.Name);
         var similar = offersSimilar ? await SimilarAsync(caller, text, name, cancellationToken) : null;
         return new NameWarning(index, $"{name.Name} isn't a known {(name.IsUser ? "user" : "group")}.", similar);
     }

@@ -8,7 +8,8 @@ namespace Approvals.Web.Components;
 
 /// <summary>
 /// Finds the names that a <see cref="Picker"/> may offer. Operators and auditors search all users and groups. Other callers get only the
-/// names in requests that they can read, because not everyone may know who works here.
+/// names in requests that they can read, because not everyone may know who works here. They can also find a local account by
+/// typing its whole full name.
 /// </summary>
 public sealed class NameSuggestions(IMembershipReader membership, IApprovalReader reader, IDisplayNames displayNames)
 {
@@ -44,7 +45,22 @@ public sealed class NameSuggestions(IMembershipReader membership, IApprovalReade
             });
         }
 
+        if (field.Kind == PickerKind.Person && kinds.Count > 0 && !caller.ReadsEverything)
+        {
+            var named = await WithFullNameAsync(typed, cancellationToken);
+            found = [.. named.Where(option => !caller.Is(option.Name)).UnionBy(found, option => option.Name).Take(limit)];
+        }
+
         return [.. found.OrderByDescending(option => option.Name.Name.StartsWith(search, StringComparison.Ordinal))];
+    }
+
+    /// <summary>The local accounts that have exactly this full name, ignoring case.</summary>
+    public async Task<IReadOnlyList<Suggestion>> WithFullNameAsync(string fullName, CancellationToken cancellationToken)
+    {
+        if (fullName.Length == 0)
+            return [];
+        var accounts = await PeopleAsync(PickerKind.Account, fullName, MaxAccounts, cancellationToken);
+        return [.. accounts.Where(account => fullName.Equals(account.DisplayName, StringComparison.OrdinalIgnoreCase))];
     }
 
     /// <summary>Returns the full names of only those users whom a picker may offer to the caller.</summary>

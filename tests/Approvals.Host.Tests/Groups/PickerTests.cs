@@ -27,6 +27,13 @@ public sealed class PickerTests(PickerSite team) : IClassFixture<PickerSite>
     }
 
     [Fact]
+    public async Task Requester_finds_an_unrelated_local_account_only_by_its_whole_full_name()
+    {
+        (await SuggestAsync(team.Rita, "person", "ann lee")).VisibleText().ShouldContain("ann@example.com");
+        (await SuggestAsync(team.Rita, "person", "Lee")).VisibleText().ShouldNotContain("ann@example.com");
+    }
+
+    [Fact]
     public async Task Chip_has_a_full_name_only_for_a_user_who_may_be_offered_the_person()
     {
         const string Chips = "/suggestions?kind=principals&text=ann@example.com,user:ann@example.com,security,service:*";
