@@ -28,8 +28,8 @@ public sealed record OutOfOfficePeriod([property: Required] DateTimeOffset? From
     /// <param name="self">The person whose period it is.</param>
     public void Check(ValidationErrors errors, string prefix, Principal self)
     {
-        errors.Add(prefix + "from", "Must be a timestamp.", when: From is null);
-        errors.Add(prefix + "to", "Must be a timestamp later than 'from'.", when: To is null || To <= From);
+        errors.Add(prefix + "from", "Must be a date and time.", when: From is null);
+        errors.Add(prefix + "to", "Must be a date and time after the start.", when: To is null || To <= From);
         errors.Add(prefix + "delegate", "Must be user:NAME.", when: DelegatePrincipal is not { IsUser: true });
         errors.Add(prefix + "delegate", "You cannot be your own delegate. Choose another user.", when: DelegatePrincipal == self);
     }

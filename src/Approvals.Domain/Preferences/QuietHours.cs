@@ -17,7 +17,7 @@ public sealed record QuietHours([property: Required] string? From, [property: Re
         var (from, to) = (Parse(From), Parse(To));
         errors.Add(prefix + "from", "Must be a time of day, such as 22:00.", when: from is null);
         errors.Add(prefix + "to", "Must be a time of day, such as 07:00.", when: to is null);
-        errors.Add(prefix + "to", "Must be different from 'from'.", when: from is not null && from == to);
+        errors.Add(prefix + "to", "Must be different from the start time.", when: from is not null && from == to);
         if (LocalTime.FindError(TimeZone) is { } fault)
             errors.Add(prefix + "timeZone", fault);
     }

@@ -50,6 +50,11 @@ public sealed record PreferenceModel(PreferenceForm Form, IReadOnlyList<string> 
 
     public string? ErrorOf(string field) => Errors.TryGetValue(field, out var messages) ? string.Join(' ', messages) : null;
 
+    /// <summary>The API's message for a missing user asks for <c>user:NAME</c>, which this field does not need.</summary>
+    public string? DelegateError => Errors.ContainsKey(DelegateField.ErrorKey) && Away?.DelegatePrincipal?.IsUser != true
+        ? "Enter one person's email address."
+        : ErrorOf(DelegateField.ErrorKey);
+
     public string? OutOfOfficeFromNote => AmbiguousTimeNote(Form.OutOfOfficeFrom, Form.OutOfOfficeFromInstant);
 
     public string? OutOfOfficeToNote

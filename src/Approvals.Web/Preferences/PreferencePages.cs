@@ -1,8 +1,6 @@
-using Approvals.Application.People;
 using Approvals.Application.Preferences;
 using Approvals.Application.Sessions;
 using Approvals.Domain.Preferences;
-using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Http.Addresses;
 using Approvals.Http.Authentication;
@@ -65,13 +63,13 @@ internal static class PreferencePages
     {
         if (!context.Person().CanChangePreferences)
             return TypedResults.StatusCode(StatusCodes.Status403Forbidden);
-        var form = PreferenceForm.Read(await BodyReader.ReadFormAsync(context));
+        var form = await DelegateField.ResolveAsync(context, PreferenceForm.Read(await BodyReader.ReadFormAsync(context)));
         var preferences = form.ToPreferences();
         var errors = new ValidationErrors();
         preferences.Check(errors, defaults.KnownChannels, context.Person());
-        if (!errors.Any && await NeedsConfirmationAsync(context, form, preferences.OutOfOffice?.DelegateAt(time.GetUtcNow())))
+        if (!errors.Any && await DelegateField.FindErrorAsync(context, form, time.GetUtcNow()) is { } error)
         {
-            errors.Add("outOfOffice.delegate", "No active user has this name. Correct it, or save again to send your requests to it.");
+            errors.Add(DelegateField.ErrorKey, error);
             form = form with { ConfirmedDelegate = form.DelegateName };
         }
 
@@ -92,15 +90,6 @@ internal static class PreferencePages
         // The redirect contains a typed local time only when that time does not exist, because the clock is put forward then. The page explains it.
         var typed = new[] { form.OutOfOfficeFrom, form.OutOfOfficeTo }.Where(text => PreferenceForm.Parse(text) is { } local && form.Zone.IsInvalidTime(local));
         return new SeeOther("/settings" + QueryString.Create(typed.Select(text => KeyValuePair.Create<string, string?>("typed", text)).Prepend(new("done", "true"))));
-    }
-
-    /// <summary>A current absence sends pending requests to the delegate at once, so a typo must be caught before it is saved.</summary>
-    private static async Task<bool> NeedsConfirmationAsync(HttpContext context, PreferenceForm form, Principal? currentDelegate)
-    {
-        if (currentDelegate is null || form.ConfirmedDelegate == form.DelegateName)
-            return false;
-        var members = context.RequestServices.GetRequiredService<IMembershipReader>();
-        return (await members.FindAsync([currentDelegate], context.RequestAborted)).Count == 0;
     }
 
     /// <param name="version">That of the form. A form without one replaces whatever is stored.</param>
