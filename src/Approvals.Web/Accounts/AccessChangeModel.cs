@@ -1,4 +1,5 @@
 using Approvals.Application.Accounts;
+using Approvals.Application.Reading;
 using Approvals.Application.Stranding;
 
 namespace Approvals.Web.Accounts;
@@ -14,6 +15,9 @@ public sealed record AccessChangeModel(LocalAccount Account, AffectedRequestList
 
     /// <summary>The policies that would have too few approvers after a deactivation.</summary>
     public IReadOnlyList<string> BrokenPolicies { get; init; } = [];
+
+    /// <summary>The first page of the user's own pending requests, which a deactivation cancels.</summary>
+    public ApprovalList OwnRequests { get; init; } = ApprovalList.Empty;
 
     /// <summary>The name of the replacement, as typed.</summary>
     public string Replacement { get; init; } = "";

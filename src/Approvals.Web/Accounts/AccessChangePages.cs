@@ -20,6 +20,7 @@ namespace Approvals.Web.Accounts;
 internal static class AccessChangePages
 {
     private const string Requests = "requests";
+    private const int MaxOwnRequests = 100;
 
     public static string ResetPathOf(Principal name) => "/people/reset" + QueryString.Create("name", name.Text);
 
@@ -155,9 +156,16 @@ internal static class AccessChangePages
             BrokenPolicies = change == AccessChange.Deactivation
                 ? await context.RequestServices.GetRequiredService<UnmetPolicies>().FindBrokenByAsync(account.Name, context.RequestAborted)
                 : [],
+            OwnRequests = change == AccessChange.Deactivation ? await OwnRequestsAsync(context, account.Name) : ApprovalList.Empty,
             LocksOut = await context.RequestServices.GetRequiredService<AdminQuorum>()
                 .DependsOnAsync(context.Person(), account.Name, context.RequestAborted),
         };
+    }
+
+    private static Task<ApprovalList> OwnRequestsAsync(HttpContext context, Principal user)
+    {
+        var filter = new PendingFilter { Requester = user, Sort = PendingSort.Created, Limit = MaxOwnRequests };
+        return context.RequestServices.GetRequiredService<IApprovalReader>().PendingAsync(context.Person(), filter, context.RequestAborted);
     }
 
     private static IResult PageOf(AccessChangeModel model, AccessChange change, int status) =>

@@ -172,6 +172,22 @@ public sealed class StrandedRequestTests
     }
 
     [Fact]
+    public async Task Deactivation_counts_and_lists_the_requests_that_it_cancels()
+    {
+        await using var site = await StartAsync("sqlite");
+        using var ann = await site.JoinAsync(Ann, ["operator", "requester"]);
+        using var bob = await site.JoinAsync(Bob, ["approver", "requester"]);
+        var own = await Task.WhenAll(Enumerable.Range(0, 14).Select(_ => AskAsync(bob, "Claim", "user:" + Carl)));
+        await AskAsync(ann, "For Bob", "user:" + Bob);
+
+        var page = await ann.GetAsync("/people/deactivate?name=" + Bob);
+
+        page.VisibleText().ShouldContain("14 pending requests by this person will be cancelled");
+        page.VisibleText().ShouldContain("Pending requests with this approver (1)");
+        own.ShouldAllBe(path => page.Text.Contains(path, StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task Without_tokens_unknown_names_and_groups_are_marked()
     {
         await using var site = await StartAsync("sqlite", ("Auth:Jwt:SigningKey", ""));
