@@ -42,7 +42,7 @@ public sealed class PasskeyTests(PasskeyTests.ProductionSite site) : IClassFixtu
         await first.PickUpAsync();
         (await SignInAsync(ann)).ShouldBeTrue();
 
-        await AcceptLinkAsync(ann, NewPassword, "Reset password");
+        await AcceptLinkAsync(ann, NewPassword, "Reset sign-in");
         (await SignInAsync(ann)).ShouldBeFalse("a passkey that was lost");
         (await SignInAsync(ann, NewPassword)).ShouldBeTrue();
         await ann.OpenAsync("/settings/passkeys");
@@ -110,7 +110,7 @@ public sealed class PasskeyTests(PasskeyTests.ProductionSite site) : IClassFixtu
         await CheckPageAsync(person, button);
         await person.Page.Locator("[type=password]").FillAsync(password);
         var addPasskey = person.Page.GetByLabel("Add a passkey next");
-        (await addPasskey.IsCheckedAsync()).ShouldBe(button == "Reset password");
+        (await addPasskey.IsCheckedAsync()).ShouldBe(button == "Reset sign-in");
         await addPasskey.CheckAsync();
         await person.GoAsync(person.Button(button));
     }

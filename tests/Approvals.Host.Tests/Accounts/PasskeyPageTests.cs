@@ -43,6 +43,36 @@ public sealed class PasskeyPageTests
     }
 
     [Fact]
+    public async Task Pages_explain_how_to_add_a_phone_after_the_first_passkey()
+    {
+        await using var site = await StartAsync("sqlite", ("PublicUrl", Origin));
+        using var laptop = await site.JoinAsync(Ann);
+        using var phone = site.Host.Visitor();
+
+        var added = await FollowAsync(laptop, await AddAsync(laptop));
+
+        added.VisibleText().ShouldContain("scan the QR code with the phone");
+        (await laptop.GetAsync("/settings")).Text.ShouldContain($"href=\"{Page}#phone\"");
+        (await phone.TextAsync("/sign-in")).ShouldContain("Open Settings on the device that has your passkey");
+    }
+
+    [Fact]
+    public async Task Reset_of_a_lost_passkey_is_not_called_a_password_reset()
+    {
+        await using var site = await StartAsync("sqlite", ("PublicUrl", Origin));
+        using var olga = await site.JoinAsync("olga@example.com", ["operator"]);
+        using var ann = await site.JoinAsync(Ann);
+        await AddAsync(ann);
+
+        foreach (var path in new[] { "/people/account?name=" + Ann, "/people/reset?name=" + Ann, await site.InviteAsync(Ann) })
+        {
+            var page = await olga.TextAsync(path);
+            page.ShouldContain("Reset sign-in");
+            page.ShouldNotMatch("Reset (the |your )?password");
+        }
+    }
+
+    [Fact]
     public async Task Invitation_offers_a_passkey_and_the_first_one_invites_a_second()
     {
         await using var site = await StartAsync("sqlite", ("PublicUrl", Origin));

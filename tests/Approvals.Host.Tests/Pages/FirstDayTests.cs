@@ -63,6 +63,20 @@ public sealed partial class FirstDayTests
     }
 
     [Fact]
+    public async Task Sign_in_page_mentions_the_setup_link_only_before_setup()
+    {
+        await using var site = await LocalSite.StartAsync("sqlite");
+        using var olga = site.Host.Visitor();
+        using var visitor = site.Host.Visitor();
+        var link = (await site.Invitations.IssueSetupLinkAsync(default))!.Path;
+        (await visitor.GetAsync("/sign-in")).Text.ShouldContain("Setting up a new server?");
+
+        await LocalSite.SubmitAsync(olga, link, ("name", "olga@example.com"), ("password", LocalSite.Password));
+
+        (await visitor.GetAsync("/sign-in")).Text.ShouldNotContain("Setting up a new server?");
+    }
+
+    [Fact]
     public async Task History_finds_a_person_by_full_name()
     {
         await using var site = await LocalSite.StartAsync("sqlite");
