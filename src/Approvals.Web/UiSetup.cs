@@ -1,4 +1,6 @@
 using System.IO.Compression;
+using Approvals.Application.Keys;
+using Approvals.Application.NamedPolicies;
 using Approvals.Http.Requests;
 using Approvals.Web.Accounts;
 using Approvals.Web.Agents;
@@ -47,6 +49,8 @@ public static class UiSetup
         services.AddSingleton<PeopleReader>();
         services.AddSingleton<RecentLinks>();
         services.AddSingleton<PolicyChanges>();
+        services.AddSingleton<RequesterKeys>();
+        services.AddSingleton<PolicyChoiceFinder>();
         services.AddSingleton<GuideLibrary>();
         services.AddSingleton<NameSuggestions>();
         services.AddSingleton<NameCheck>();

@@ -48,6 +48,8 @@ public sealed record NamedPolicy(string Name, int Version, PolicyDocument Docume
 
     public PolicyReference Reference => new(Name, Version);
 
+    public IReadOnlyList<PrincipalPattern> RequesterPatterns() => requesters;
+
     /// <summary>True if the policy names this caller as a requester.</summary>
     public bool Binds(Caller caller) => Array.Exists(requesters, pattern => Matches(pattern, caller));
 

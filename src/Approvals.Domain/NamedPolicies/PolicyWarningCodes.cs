@@ -31,4 +31,7 @@ public static class PolicyWarningCodes
 
     /// <summary>A user or group that the policy editor does not recognize. The API does not return this code.</summary>
     public const string UnknownName = "unknown-name";
+
+    /// <summary>A requester can also use another policy. The API does not return this code.</summary>
+    public const string PolicyChoice = "policy-choice";
 }

@@ -1,3 +1,5 @@
+using Approvals.Domain.Principals;
+
 namespace Approvals.Domain.NamedPolicies;
 
 /// <summary>Finds the requesters whom a change releases from all policies, so that they can choose their own approvers.</summary>
@@ -11,7 +13,8 @@ public static class UnboundRequesters
     {
         var remaining = RequestersOf(changed.UnionBy(current.All, policy => policy.Name, StringComparer.Ordinal)).ToList();
         var earlier = RequestersOf(changed.Select(policy => current.Find(policy.Name)).OfType<NamedPolicy>());
-        return [.. earlier.Where(entry => !remaining.Exists(other => Covers(other, entry))).Order(StringComparer.Ordinal)];
+        var unbound = earlier.Where(entry => !remaining.Exists(other => other.Covers(entry)));
+        return [.. unbound.Select(entry => entry.ToString()).Order(StringComparer.Ordinal)];
     }
 
     /// <returns>Null if no requester becomes unbound.</returns>
@@ -21,9 +24,6 @@ public static class UnboundRequesters
         return unbound.Count == 0 ? null : $"After this change, no policy binds {names}. An unbound requester chooses its own approvers.";
     }
 
-    private static IEnumerable<string> RequestersOf(IEnumerable<NamedPolicy> policies) =>
-        policies.SelectMany(policy => policy.Document.Requesters ?? []).OfType<string>().Distinct(StringComparer.Ordinal);
-
-    private static bool Covers(string pattern, string entry) =>
-        pattern == entry || (pattern is [.. var prefix, '*'] && entry.StartsWith(prefix, StringComparison.Ordinal));
+    private static IEnumerable<PrincipalPattern> RequestersOf(IEnumerable<NamedPolicy> policies) =>
+        policies.SelectMany(policy => policy.RequesterPatterns()).Distinct();
 }

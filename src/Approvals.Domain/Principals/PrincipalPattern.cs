@@ -41,6 +41,15 @@ public sealed record PrincipalPattern
     /// <summary>Higher for a pattern that fewer principals match. A whole name is more exact than any beginning of it.</summary>
     public int Exactness => isPrefix ? text.Length : int.MaxValue;
 
+    /// <summary>The only principal that matches; null if the pattern has a wildcard.</summary>
+    public Principal? Exact => isPrefix ? null : Principal.Parse(text);
+
+    /// <summary>The text between <c>group:</c> and the wildcard; null for any other pattern.</summary>
+    public string? GroupPrefix => isPrefix && text.StartsWith(Group, StringComparison.Ordinal) ? text[Group.Length..] : null;
+
+    /// <summary>True if this pattern matches every principal that the other pattern matches.</summary>
+    public bool Covers(PrincipalPattern other) => isPrefix ? other.text.StartsWith(text, StringComparison.Ordinal) : this == other;
+
     /// <summary>True if the pattern names this principal.</summary>
     public bool Matches(Principal principal) => isPrefix ? principal.Text.StartsWith(text, StringComparison.Ordinal) : principal.Text == text;
 

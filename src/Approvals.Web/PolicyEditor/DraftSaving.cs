@@ -9,7 +9,7 @@ namespace Approvals.Web.PolicyEditor;
 
 /// <summary>Reviews and saves a valid draft. If another operator has saved the policy in the meantime, it merges the two edits.</summary>
 internal sealed class DraftSaving(
-    NamedPolicyService policies, PolicyChanges changes, PolicyReplay replay, DraftNames names, EditorView view)
+    NamedPolicyService policies, PolicyChanges changes, PolicyReplay replay, DraftNames names, EditorView view, PolicyChoiceFinder choices)
 {
     private const int Conflict = StatusCodes.Status409Conflict;
 
@@ -78,7 +78,9 @@ internal sealed class DraftSaving(
         var aborted = context.RequestAborted;
         var warnings = (await names.WarningsAsync(draft, context.Person(), aborted)).Concat(await changes.WarningsAsync(draft, aborted));
         var summary = await Part.TryAsync(ReplaySummary.RunAsync(replay, draft, context.Person(), aborted));
-        var unbound = UnboundRequesters.After(await policies.CurrentAsync(), [draft]);
-        return new PolicyReview(draft, [.. warnings], summary) { Unbound = unbound };
+        var current = await policies.CurrentAsync();
+        var overlaps = await choices.WarningsAsync(current, draft, aborted);
+        var unbound = UnboundRequesters.After(current, [draft]);
+        return new PolicyReview(draft, [.. overlaps, .. warnings], summary) { Unbound = unbound };
     }
 }

@@ -2,16 +2,12 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Application.Journal;
-using Approvals.Application.Keys;
-using Approvals.Application.NamedPolicies;
 using Approvals.Channels;
 using Approvals.Channels.Email;
 using Approvals.Channels.GitHub;
 using Approvals.Channels.Slack;
 using Approvals.Channels.Templates;
 using Approvals.Channels.Webhook;
-using Approvals.Domain.NamedPolicies;
-using Approvals.Domain.Principals;
 using Approvals.Host.Configuration;
 using Approvals.Http.Authentication;
 using Approvals.Http.Authentication.Workloads;
@@ -191,7 +187,7 @@ internal static class DoctorChecks
             .. await PasskeyHostCheck.RunAsync(services, settings, cancellationToken),
             .. await InitiatorCheck.RunAsync(services, cancellationToken),
             .. await DefaultChannelCheck.RunAsync(services, settings.Channels, cancellationToken),
-            .. await UnboundRequestersAsync(services, settings.Auth, databaseTime, cancellationToken),
+            .. await RequesterCheck.RunAsync(services, settings.Auth, cancellationToken),
         ];
     }
 
@@ -202,21 +198,6 @@ internal static class DoctorChecks
         yield return Finding.Warning("database", text, Remedy) with { Code = "pending-migrations" };
         foreach (var code in new[] { "clock", "rollback", "default-channels", "unbound-requesters" })
             yield return Finding.Skipped(code.Replace('-', ' '), "migrations are pending") with { Code = code };
-    }
-
-    /// <summary>Names the keys whose holders choose themselves who decides on what they ask.</summary>
-    private static async Task<IReadOnlyList<Finding>> UnboundRequestersAsync(
-        ServiceProvider services, AuthOptions auth, DateTimeOffset now, CancellationToken cancellationToken)
-    {
-        var policies = new PolicySet((await services.GetRequiredService<INamedPolicyStore>().NewestAsync(cancellationToken)).Select(change => change.ToPolicy()));
-        var made = (await services.GetRequiredService<IApiKeyStore>().AllAsync(cancellationToken)).Where(key => !(key.ExpiresAt <= now) && key.Roles.Contains("requester"))
-            .Select(key => new Caller(Principal.Service(key.Name), [.. key.Groups.Select(Principal.Group)], Roles.Requester));
-        var unbound = auth.ApiKeys.Where(key => key.Roles.HasFlag(Roles.Requester)).Select(key => new Caller(key.Self, key.Groups, key.Roles)).Concat(made)
-            .Concat(auth.Workloads.Select(entry => new Caller(entry.Service, [], Roles.Requester)))
-            .Where(caller => !policies.IsBound(caller)).Select(caller => caller.Self.Text).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).ToList();
-        return unbound.Count == 0
-            ? []
-            : [Finding.Warning("policies", $"no named policy lists {string.Join(", ", unbound)}, so anyone with their credentials can choose their own approvers", "add them to a policy's requesters; see /docs/guide/policies") with { Code = "unbound-requesters" }];
     }
 
     private static IEnumerable<string> DirectoriesOf(ServiceSettings settings)

@@ -11,6 +11,10 @@ public sealed class ConfiguredApiKeys(IEnumerable<ApiKeyOptions> keys, IEnumerab
     private readonly (TokenDigest Digest, Identity Identity)[] entries =
         [.. keys.Select(key => (TokenDigest.From(key.Digest), new Identity(key.Self, key.Groups.ToFrozenSet(), key.Roles) { MayEmbed = key.Embeds }))];
 
+    public IEnumerable<Caller> Callers => entries
+        .Select(entry => new Caller(entry.Identity.Self, entry.Identity.Groups, entry.Identity.Roles))
+        .Concat((workloads ?? []).Select(service => new Caller(service, [], Roles.Requester)));
+
     public bool Has(Principal service) =>
         Array.Exists(entries, entry => entry.Identity.Self == service) || workloads?.Contains(service) == true;
 
