@@ -59,6 +59,7 @@ public static class UiSetup
         services.AddSingleton<DraftTrials>();
         services.AddSingleton<EditorView>();
         services.AddSingleton<GroupReader>();
+        services.AddSingleton<PipelineReader>();
         // With the default level, which is the fastest, the first load of the inbox exceeds 60 KB.
         services.Configure<BrotliCompressionProviderOptions>(brotli => brotli.Level = CompressionLevel.Optimal);
         services.AddResponseCompression(compression =>
@@ -109,7 +110,7 @@ public static class UiSetup
         pages.MapChangePassword();
         pages.MapPasskeyPages();
         pages.MapDevicePages();
-        pages.MapChecklistForms();
+        pages.MapChecklist();
         pages.MapKeyPages();
         pages.MapApplyForm();
         pages.MapGroupPages();

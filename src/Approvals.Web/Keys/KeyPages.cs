@@ -14,6 +14,7 @@ using Approvals.Web.Errors;
 using Approvals.Web.Guards;
 using Approvals.Web.NamedPolicies;
 using Approvals.Web.Rendering;
+using Approvals.Web.Setup;
 
 namespace Approvals.Web.Keys;
 
@@ -38,6 +39,9 @@ internal static class KeyPages
         context.KeepOutOfCaches();
         var services = context.RequestServices;
         var model = await ReadAsync(context, services.GetRequiredService<IApiKeyStore>(), services.GetRequiredService<TimeProvider>());
+        var pipeline = await ChecklistPages.FindPipelineAsync(context);
+        if (pipeline?.Service.Name == made.Key.Name && made.Key.Roles.Contains("requester"))
+            model = model with { Pipeline = pipeline };
         return Page.Of<KeysPage>(model with { Made = CreatedKeyView.Of(made.Key, made.Secret), Warnings = warnings });
     }
 

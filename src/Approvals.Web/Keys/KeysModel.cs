@@ -1,4 +1,5 @@
 using Approvals.Api.Keys;
+using Approvals.Web.Setup;
 
 namespace Approvals.Web.Keys;
 
@@ -22,6 +23,9 @@ public sealed record KeysModel(IReadOnlyList<KeyView> Keys, DateTimeOffset Now)
 
     /// <summary>The key that was just created, or null. It has no secret if the form was submitted twice.</summary>
     public CreatedKeyView? Made { get; init; }
+
+    /// <summary>Set if the new key completes the first-run checklist, so that the page shows the commands to run.</summary>
+    public Pipeline? Pipeline { get; init; }
 
     /// <summary>Names in the new key that may be misspelled.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];

@@ -4,6 +4,7 @@ using Approvals.Http.Addresses;
 using Approvals.Web.Guards;
 using Approvals.Web.NamedPolicies;
 using Approvals.Web.Rendering;
+using Approvals.Web.Setup;
 
 namespace Approvals.Web.PolicyEditor;
 
@@ -34,7 +35,7 @@ internal sealed class DraftSaving(
         if (result.Policy is null)
             return await ResolveConflictAsync(context, form, model, draft);
         if (isSaving)
-            return new SeeOther($"/policies/{model.Name}?saved=true");
+            return new SeeOther(await ChecklistPages.NextAfterSavingAsync(context) ?? $"/policies/{model.Name}?saved=true");
 
         var review = await ReviewAsync(context, result.Policy);
         return await view.RenderAsync(context, model with { Review = review });

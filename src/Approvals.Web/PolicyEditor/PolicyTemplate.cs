@@ -5,7 +5,7 @@ using Approvals.Domain.Requests;
 
 namespace Approvals.Web.PolicyEditor;
 
-/// <summary>A starting point for a new policy. No template lists requesters, because that would restrict their other requests.</summary>
+/// <summary>A starting point for a new policy. No template binds a person, because that would restrict their other requests.</summary>
 /// <param name="Key">The value of the <c>from</c> query parameter.</param>
 /// <param name="Name">The suggested name of the policy.</param>
 public sealed record PolicyTemplate(string Key, string Label, string Name, PolicyDocument Document)
@@ -21,7 +21,7 @@ public sealed record PolicyTemplate(string Key, string Label, string Name, Polic
         new("deploy", "Deploy", "production-deploy", new PolicyDocument
         {
             Description = "Deploy to production.",
-            Approvers = ["group:release"],
+            Requesters = ["service:ci"],
             RequireInitiator = true,
             TimeoutMs = TimeoutSpec.After(4 * Hour),
             TimeoutAction = "reject",

@@ -7,6 +7,9 @@ namespace Approvals.Web.Setup;
 /// <param name="Url">The URL at which the CLI reaches the server.</param>
 public sealed record ChecklistModel(SetupProgress Progress, IReadOnlyList<string> Channels, string Url)
 {
+    /// <summary>Null until a policy lists a service.</summary>
+    public Pipeline? Pipeline { get; init; }
+
     /// <summary>The groups that can receive the test request.</summary>
     public IReadOnlyList<KnownGroup> Groups { get; init; } = [];
 

@@ -20,34 +20,74 @@ namespace Approvals.Web.Setup;
 /// <summary>The first-run checklist on an operator's empty inbox, and its forms.</summary>
 internal static class ChecklistPages
 {
+    public const string DeployTemplate = "/new-policy?from=deploy";
+
+    private const string Address = "/setup";
     private const int MaxGroups = 100;
 
-    public static void MapChecklistForms(this RouteGroupBuilder pages)
+    public static void MapChecklist(this RouteGroupBuilder pages)
     {
-        var forms = pages.MapForms().MapGroup("/setup").AddEndpointFilter(async (invocation, next) => invocation.HttpContext.Person().Is(Roles.Operator)
-            ? await next(invocation)
-            : Page.Of<ErrorPage>(ErrorModel.NotAllowed("operator"), StatusCodes.Status403Forbidden));
+        var operators = pages.For(Roles.Operator, "operator");
+        operators.MapGet(Address, Show);
+        var forms = operators.MapForms().MapGroup(Address);
         forms.MapPost("/test-message", SendTestMessage);
-        forms.MapPost("/policy", CreatePolicy);
+        // The checklist of versions 0.2.0 to 0.5.0 posts to this route.
+        forms.MapPost("/policy", () => new SeeOther(DeployTemplate));
         forms.MapPost("/dismiss", Dismiss);
     }
 
     /// <summary>Returns null unless the caller is an operator and a step is left.</summary>
     public static async Task<ChecklistModel?> ReadAsync(HttpContext context)
     {
-        if (!context.Person().Is(Roles.Operator))
+        if (await ReadProgressAsync(context) is not { IsComplete: false } progress)
             return null;
-        return (await Part.TryAsync(ReadStepsAsync(context))).Value;
+        return (await Part.TryAsync(ReadStepsAsync(context, progress))).Value;
     }
 
-    private static async Task<ChecklistModel?> ReadStepsAsync(HttpContext context)
+    /// <summary>Returns null after the first run, and if the database is unavailable.</summary>
+    public static async Task<Pipeline?> FindPipelineAsync(HttpContext context)
+    {
+        if (await ReadProgressAsync(context) is null)
+            return null;
+        return (await Part.TryAsync(ReadPipelineAsync(context))).Value;
+    }
+
+    /// <summary>Returns the checklist's path if the only policy lists a service that still needs a key; otherwise null.</summary>
+    public static async Task<string?> NextAfterSavingAsync(HttpContext context)
+    {
+        if (await FindPipelineAsync(context) is not { HasKey: false })
+            return null;
+        var policies = await context.RequestServices.GetRequiredService<NamedPolicyService>().CurrentAsync();
+        return policies.InForce.Skip(1).Any() ? null : Address;
+    }
+
+    /// <summary>Unlike the inbox, this page also shows the checklist while requests are pending.</summary>
+    private static async Task<IResult> Show(HttpContext context, ISetupChecklist checklist)
+    {
+        if (await checklist.ReadAsync(context.RequestAborted) is not { } progress)
+            return new SeeOther(ReturnUrl.Home);
+        return Page.Of<WelcomePage>(await ReadStepsAsync(context, progress));
+    }
+
+    private static async Task<SetupProgress?> ReadProgressAsync(HttpContext context)
+    {
+        if (!context.Person().Is(Roles.Operator))
+            return null;
+        return (await Part.TryAsync(context.RequestServices.GetRequiredService<ISetupChecklist>().ReadAsync(context.RequestAborted))).Value;
+    }
+
+    private static Task<Pipeline?> ReadPipelineAsync(HttpContext context) =>
+        context.RequestServices.GetRequiredService<PipelineReader>().ReadAsync(context.Person().Name, context.RequestAborted);
+
+    private static async Task<ChecklistModel> ReadStepsAsync(HttpContext context, SetupProgress progress)
     {
         var services = context.RequestServices;
         var aborted = context.RequestAborted;
-        if (await services.GetRequiredService<ISetupChecklist>().ReadAsync(aborted) is not { IsComplete: false } progress)
-            return null;
         var channels = ChannelsOf(services.GetRequiredService<ChannelDirectory>());
-        var model = new ChecklistModel(progress, channels, context.Links().To("", context.Request));
+        var model = new ChecklistModel(progress, channels, context.Links().To("", context.Request))
+        {
+            Pipeline = await ReadPipelineAsync(context),
+        };
         if (progress.HasSentMessage || channels.Count == 0)
             return model;
         var groups = await services.GetRequiredService<IMembershipReader>().ListGroupsAsync("", after: null, MaxGroups, aborted);
@@ -78,19 +118,6 @@ internal static class ChecklistPages
         var server = new Caller(Invitations.Server, [], Roles.Requester);
         var result = await creates.HandleAsync(new CreateApprovalCommand(server, draft), context.RequestAborted);
         return result.Refusal is { } refusal ? Refuse("The test request wasn't sent", refusal) : new SeeOther($"/approvals/{result.Approval!.Id}");
-    }
-
-    private static async Task<IResult> CreatePolicy(HttpContext context, NamedPolicyService policies)
-    {
-        foreach (var (name, document) in StarterPolicies.All)
-        {
-            // Version 0 leaves an existing policy of this name unchanged.
-            var result = await policies.PutAsync(name, document, context.Person(), versions: [0], isDryRun: false, context.RequestAborted);
-            if (result.Errors is { } errors)
-                return Refuse($"The policy {name} wasn't created", Refusal.Invalid(errors));
-        }
-
-        return new SeeOther(ReturnUrl.Home);
     }
 
     private static async Task<IResult> Dismiss(ISetupChecklist checklist, CancellationToken cancellationToken)
