@@ -14,9 +14,6 @@ public sealed class PolicyChoiceFinder(RequesterKeys keys, IMembershipReader mem
     /// <summary>The result is advice, so a large directory is only sampled.</summary>
     private const int MaxRead = 200;
 
-    /// <summary>Two overlapping groups would otherwise produce a warning for every shared member.</summary>
-    private const int MaxNamedPerChoice = 3;
-
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
     public async Task<IReadOnlyList<PolicyChoice>> FindAsync(PolicySet policies, CancellationToken cancellationToken)
     {
@@ -26,12 +23,7 @@ public sealed class PolicyChoiceFinder(RequesterKeys keys, IMembershipReader mem
 
         var people = await FindPeopleAsync([.. listing.SelectMany(policy => policy.RequesterPatterns()).Distinct()], cancellationToken);
         var requesters = people.Select(person => person.ToCaller()).Where(caller => caller.Is(Roles.Requester));
-        return
-        [
-            .. PolicyChoice.Find(policies, [.. await keys.ListAsync(cancellationToken), .. requesters])
-                .GroupBy(choice => string.Join(' ', choice.Policies), StringComparer.Ordinal)
-                .SelectMany(same => same.Take(MaxNamedPerChoice)),
-        ];
+        return PolicyChoice.Find(policies, [.. await keys.ListAsync(cancellationToken), .. requesters]);
     }
 
     /// <summary>The choices that include a draft, once it has been saved.</summary>

@@ -2,18 +2,22 @@ using Approvals.Domain.Principals;
 
 namespace Approvals.Domain.NamedPolicies;
 
-/// <summary>A requester that several policies in force list, and that can therefore use the least strict policy for any request.</summary>
-/// <param name="Requester">A principal, or a pattern from <c>requesters</c>.</param>
+/// <summary>Requesters that several policies in force list, and that can therefore use the least strict policy for any request.</summary>
+/// <param name="Requesters">Principals, or patterns from <c>requesters</c>.</param>
 /// <param name="Policies">The names of the policies, in alphabetical order.</param>
-public sealed record PolicyChoice(string Requester, IReadOnlyList<string> Policies)
+public sealed record PolicyChoice(IReadOnlyList<string> Requesters, IReadOnlyList<string> Policies)
 {
     public const string Remedy = "If that isn't intended, list each requester in only one policy.";
+
+    private const int MaxNamed = 10;
 
     /// <summary>The server selects the most specific policy for the GitHub App's requesters.</summary>
     private const string GitHubRequesters = "service:github/";
 
-    public string Problem => $"{Requester} can choose between the policies {string.Join(", ", Policies.SkipLast(1))} and {Policies[^1]}, "
-        + "so it can avoid one policy's approvers and freezes by using another.";
+    public string Problem => $"{Names} can choose between the policies {string.Join(", ", Policies.SkipLast(1))} and {Policies[^1]}, "
+        + "and so avoid one policy's approvers and freezes.";
+
+    private string Names => string.Join(", ", Requesters.Take(MaxNamed)) + (Requesters.Count > MaxNamed ? " and others" : "");
 
     /// <returns>Null unless several policies list the caller.</returns>
     public static PolicyChoice? Of(PolicySet policies, Caller caller) =>
@@ -41,7 +45,7 @@ public sealed record PolicyChoice(string Requester, IReadOnlyList<string> Polici
                 choices.Add(choice);
         }
 
-        return [.. choices.DistinctBy(choice => (choice.Requester, string.Join(' ', choice.Policies)))];
+        return [.. choices.GroupBy(choice => string.Join(' ', choice.Policies), StringComparer.Ordinal).Select(Merge)];
     }
 
     /// <summary>True for a requester that never names a policy and needs no key.</summary>
@@ -50,9 +54,12 @@ public sealed record PolicyChoice(string Requester, IReadOnlyList<string> Polici
     public PolicyWarning ToWarning(string policy) =>
         new(policy, Problem, Remedy) { Code = PolicyWarningCodes.PolicyChoice, Path = "requesters" };
 
+    private static PolicyChoice Merge(IGrouping<string, PolicyChoice> same) =>
+        same.First() with { Requesters = [.. same.SelectMany(choice => choice.Requesters).Distinct(StringComparer.Ordinal)] };
+
     private static PolicyChoice? Between(string requester, IEnumerable<NamedPolicy> listing)
     {
         List<string> names = [.. listing.Select(policy => policy.Name)];
-        return names.Count > 1 ? new PolicyChoice(requester, names) : null;
+        return names.Count > 1 ? new PolicyChoice([requester], names) : null;
     }
 }
