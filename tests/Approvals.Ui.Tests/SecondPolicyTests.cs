@@ -114,7 +114,9 @@ public sealed class SecondPolicyTests(SqliteTestSite site) : IAsyncLifetime, IDi
     private async Task CreateDeployPolicyAsync(IPage admin)
     {
         await StartPolicyAsync(admin, "Deploy", "production-deploy");
+        await admin.Locator(".picker-box:has(#requesters-entry) [name=remove-chip]").ClickAsync();
         await admin.Locator("#requesters-entry").FillAsync("engineering");
+        await admin.Locator("#approvers-0-entry").FillAsync("release");
         await admin.Locator("#description").FillAsync("Engineers deploy to production.");
         await SavePolicyAsync(admin);
         await Expect(admin.Locator(".policy-facts")).ToContainTextAsync("Only engineering.");

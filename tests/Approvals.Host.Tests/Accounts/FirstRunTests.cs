@@ -3,7 +3,6 @@ using Approvals.Domain;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Host.Operations.Commands;
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -11,7 +10,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 
 namespace Approvals.Host.Tests.Accounts;
 
-/// <summary>When the setup link closes, and what the starter policy offers.</summary>
+/// <summary>When the setup link closes.</summary>
 [Trait("Tier", "Exhaustive")]
 public sealed class FirstRunTests
 {
@@ -52,24 +51,6 @@ public sealed class FirstRunTests
             (await site.CallAsync(Key, HttpMethod.Post, $"/api/people/{name}/erase", new { reason = "Requested" })).Status.ShouldBe(200);
         (await browser.GetAsync(setup)).Status.ShouldBe(404);
         (await site.Invitations.IssueSetupLinkAsync(default)).ShouldBeNull();
-    }
-
-    [Fact]
-    public async Task After_the_starter_policy_people_have_a_request_form_and_only_ci_is_bound()
-    {
-        await using var site = await StartAsync("sqlite");
-        using var ann = await site.JoinAsync("ann@example.com", ["operator"]);
-        using var bob = await site.JoinAsync(Bob);
-        (await SubmitAsync(ann, "/setup/policy")).Status.ShouldBe(303);
-
-        var form = await bob.GetAsync("/approvals/new");
-        var preview = await bob.SubmitAsync(form, "/approvals/new", ("title", "A new laptop"), ("input.category", "Purchase"));
-
-        (await bob.SubmitAsync(preview, "/approvals/new")).Status.ShouldBe(303);
-        var own = new { title = "Deploy", approvers = new[] { "group:security" } };
-        (await bob.CallAsync(HttpMethod.Post, "/api/approvals", own)).Status.ShouldBe(201);
-        var key = await site.CallAsync(Operator, HttpMethod.Post, "/api/keys", new { name = "ci", roles = new[] { "requester" } });
-        (await site.CallAsync(key.Json.GetProperty("key").GetString()!, HttpMethod.Post, "/api/approvals", own)).Status.ShouldBe(403);
     }
 
     /// <summary>A vote from Slack has a name but no credential.</summary>

@@ -127,7 +127,7 @@ public sealed class PeoplePageTests
         using var ann = await site.JoinAsync(Ann, ["operator", "approver", "requester"]);
         using var bob = await site.JoinAsync(Bob, groups: ["security"]);
         (await bob.GetAsync("/")).Text.ShouldNotContain("data-checklist");
-        (await SubmitAsync(ann, "/setup/policy")).Status.ShouldBe(303);
+        (await ann.CallAsync(HttpMethod.Put, "/api/policies/deploy", new { requesters = new[] { "service:ci" } })).Status.ShouldBe(201);
         var key = (await ann.CallAsync(HttpMethod.Post, "/api/keys", new { name = "ci", roles = (string[])["requester"] })).Json.GetProperty("key").GetString()!;
         var checklist = (await ann.GetAsync("/")).Text;
         checklist.ShouldContain("Channels__Email__Host=smtp.example.com");

@@ -26,6 +26,7 @@ internal sealed partial class OperatorActions(LocalSite site, BrowserClient brow
         ["POST /approvals/{id}/allow"] = "It is an approver's vote. The example request offers no allowance, so everyone is refused.",
         ["POST /people/export"] = "It only redirects to a download.",
         ["POST /setup/dismiss"] = "It only hides the checklist.",
+        ["POST /setup/policy"] = "It only redirects to the policy editor.",
         ["POST /setup/test-message"] = "It creates an ordinary request.",
     };
 
@@ -43,7 +44,6 @@ internal sealed partial class OperatorActions(LocalSite site, BrowserClient brow
         Protected(
             "POST /policies/{name}/edit", "policy.updated",
             s => s.SavePolicyAsync("/policies/page/edit", "1", Policy.Replace("security", "legal", StringComparison.Ordinal))),
-        Protected("POST /setup/policy", "policy.created", s => s.FormAsync("/setup/policy")),
         Protected("POST /api/keys", "key.created", s => s.CreateKeysAsync("first", "second", "third", "fourth")),
         Protected(
             "POST /keys", "key.created policy.updated",

@@ -75,7 +75,6 @@ public sealed class SignInAgainTests
             ("/people/invite", 303, [("name", "cy@example.com"), ("roles", "approver")]),
             ("/people/logins", 303, [("name", Bob), ("logins", "bob-ci")]),
             ("/people/reset", 303, [("name", Bob)]),
-            ("/setup/policy", 303, []),
             ("/settings", 303, [("awayFrom", "2090-01-01T00:00"), ("awayTo", "2090-01-08T00:00"), ("standIn", Bob)]),
             ("/people/erase", 200, [("name", Bob), ("reason", "Asked"), ("confirmed", "yes")]),
         ];

@@ -31,17 +31,17 @@ public sealed class NewPolicyTests(SharedBrowserTestHost shared)
     }
 
     [Theory]
-    [InlineData("deploy", "listed")]
-    [InlineData("data-fix", "listed")]
-    [InlineData("expense", "everyone")]
-    public async Task Template_is_valid_binds_nobody_and_rejects_at_the_deadline(string template, string audience)
+    [InlineData("deploy", "listed", "service:ci")]
+    [InlineData("data-fix", "listed", "")]
+    [InlineData("expense", "everyone", "")]
+    public async Task Template_is_valid_binds_no_person_and_rejects_at_the_deadline(string template, string audience, string listed)
     {
         using var root = await OperatorAsync();
 
         var form = await root.GetAsync($"{Editor}?from={template}");
         var review = await root.SubmitAsync(form, Editor, ("name", "unsaved"), ("requesters", "service:unsaved"), ("action", "review"));
 
-        (ValueOf(form, "audience"), ValueOf(form, "requesters"), ValueOf(form, "timeoutAction")).ShouldBe((audience, "", "reject"));
+        (ValueOf(form, "audience"), ValueOf(form, "requesters"), ValueOf(form, "timeoutAction")).ShouldBe((audience, listed, "reject"));
         review.Status.ShouldBe(200, review.VisibleText());
     }
 

@@ -105,7 +105,7 @@ public sealed class OrderPageTests : IAsyncLifetime
         var editor = await olga.GetAsync("/new-policy?from=deploy");
 
         var review = await olga.SubmitAsync(
-            editor, "/new-policy", ("requesters", "service:ci"), ("validFor", "4"), ("validForUnit", "days"), ("action", "review"));
+            editor, "/new-policy", ("approvers-0", "group:release"), ("validFor", "4"), ("validForUnit", "days"), ("action", "review"));
         (await olga.SubmitAsync(review, "/new-policy", ("action", "save"))).Status.ShouldBe(303);
 
         var policy = (await olga.GetAsync("/api/policies/production-deploy")).Json;

@@ -1,0 +1,241 @@
+using System.Net;
+using System.Runtime.InteropServices;
+using System.Text.Json;
+using Approvals.Domain.Principals;
+using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.TwoPerson;
+using Approvals.Testing;
+using static Approvals.Host.Tests.Accounts.LocalSite;
+
+namespace Approvals.Host.Tests.Accounts;
+
+/// <summary>The checklist's steps from the Deploy template to a gated deployment.</summary>
+public sealed class GetStartedTests : IAsyncLifetime
+{
+    /// <summary>The apostrophe needs quoting in a shell.</summary>
+    private const string Ann = "ann.o'neil@example.com";
+    private const string Bob = "bob@example.com";
+    private const string Template = "/new-policy?from=deploy";
+    private const string KeyForm = "action=\"/keys\"";
+
+    private readonly DirectoryInfo home = Directory.CreateTempSubdirectory("approvals-get-started-");
+    private LocalSite site = null!;
+    private BrowserClient ann = null!;
+    private BrowserClient bob = null!;
+
+    public async Task InitializeAsync()
+    {
+        site = await StartAsync("sqlite");
+        ann = await site.JoinAsync(Ann, ["operator", "approver", "requester"]);
+        bob = await site.JoinAsync(Bob);
+    }
+
+    public async Task DisposeAsync()
+    {
+        ann.Dispose();
+        bob.Dispose();
+        await site.DisposeAsync();
+        home.Delete(recursive: true);
+    }
+
+    [Fact]
+    public async Task Checklist_and_its_released_route_open_the_template_and_create_nothing()
+    {
+        (await SubmitAsync(ann, "/setup/policy")).Header("Location").ShouldBe(Template);
+
+        var checklist = (await ann.GetAsync("/")).Text;
+        checklist.ShouldContain($"href=\"{Template}\"");
+        checklist.ShouldNotContain(KeyForm);
+        (await ItemsAsync(ann, "/api/policies")).ShouldBeEmpty();
+        FormFields.AllOf((await ann.GetAsync(Template)).Text, "/new-policy").ShouldContain(("approvers-0", ""));
+    }
+
+    [Fact]
+    public async Task Key_cannot_ask_outside_the_policy_and_no_person_is_bound()
+    {
+        var key = CodeOf(await CreateKeyAsync(), "new-key");
+        (await ItemsAsync(ann, "/api/policies")).ShouldHaveSingleItem().GetProperty("version").GetInt32().ShouldBe(1);
+        await PutPolicyAsync("open", new { everyone = true });
+        await PutPolicyAsync("unlisted", new { requireMinApprovers = 1 });
+        const string Initiator = "user:" + Ann;
+        var ownApprovers = new { title = "Deploy", initiator = Initiator, approvers = new[] { "user:eve@example.com" } };
+
+        foreach (var policy in new[] { "starter", "general", "open", "unlisted" })
+            (await AskAsync(new { title = "Deploy", initiator = Initiator, policy })).Status.ShouldBe(403, policy);
+        (await AskAsync(ownApprovers)).Status.ShouldBe(403);
+        (await AskAsync(new { title = "Deploy" })).Status.ShouldBe(403, "the policy requires an initiator");
+        (await site.CallAsync(key, HttpMethod.Put, "/api/policies/own", new { })).Status.ShouldBe(403);
+        PolicyOf((await AskAsync(new { title = "Deploy", initiator = Initiator })).Json).ShouldBe("production-deploy");
+        (await ann.CallAsync(HttpMethod.Post, "/api/approvals", ownApprovers)).Status.ShouldBe(201);
+
+        Task<BrowserResponse> AskAsync(object body) => site.CallAsync(key, HttpMethod.Post, "/api/approvals", body);
+    }
+
+    [Theory]
+    [InlineData("", Ann)]
+    [InlineData("export GITLAB_CI=true GITLAB_USER_EMAIL=cy@example.com", "cy@example.com")]
+    public async Task Printed_command_runs_under_a_renamed_policy_and_names_its_real_starter(string environment, string starter)
+    {
+        var page = await CreateKeyAsync(("name", "release"), ("requesters", "service:deployer"));
+
+        var run = RunAsync($"{environment}\n{CodeOf(page, "first-request")}");
+        await Eventually.Async(async () => run.IsCompleted || (await ItemsAsync(bob, "/api/approvals/pending")).Count > 0);
+
+        run.IsCompleted.ShouldBeFalse(run.Exception?.Message);
+        var request = (await ItemsAsync(bob, "/api/approvals/pending")).Single();
+        (await bob.CallAsync(HttpMethod.Post, $"/api/approvals/{request.GetProperty("id")}/approve")).Status.ShouldBe(200);
+        (await run).Split('\n').ShouldContain("Deployed");
+        PolicyOf(request).ShouldBe("release");
+        request.GetProperty("requester").GetString().ShouldBe("service:deployer");
+        request.GetProperty("initiator").GetString().ShouldBe("user:" + starter);
+        (await ann.GetAsync("/setup")).Text.ShouldNotContain(KeyForm);
+    }
+
+    [Fact]
+    public async Task Printed_command_is_refused_in_CI_that_names_no_starter()
+    {
+        var command = CodeOf(await CreateKeyAsync(), "first-request");
+
+        var failure = await Should.ThrowAsync<InvalidOperationException>(RunAsync("export CI=true\n" + command));
+
+        failure.Message.ShouldContain("Specify the user who started the run");
+    }
+
+    [Fact]
+    public async Task Existing_key_gets_the_command_without_its_secret()
+    {
+        var key = CodeOf(await CreateKeyAsync(), "new-key");
+
+        var checklist = await ann.GetAsync("/setup");
+
+        CodeOf(checklist, "first-request").ShouldContain("APPROVALS_TOKEN=YOUR_KEY");
+        checklist.Text.ShouldNotContain(key);
+        checklist.Text.ShouldContain("Create another key");
+    }
+
+    [Theory]
+    [InlineData("requesters", "service:ci-*", "once a policy lists your pipeline")]
+    [InlineData("requesters", "service:github/production/acme/shop", "once a policy lists your pipeline")]
+    [InlineData("approvers-0", Ann, "would refuse a test deployment")]
+    public async Task Checklist_says_why_it_offers_no_key(string field, string value, string reason)
+    {
+        await SaveTemplateAsync(ann, (field, value));
+
+        var checklist = await ann.GetAsync("/setup");
+
+        checklist.VisibleText().ShouldContain(reason);
+        checklist.Text.ShouldNotContain(KeyForm);
+    }
+
+    [Fact]
+    public async Task Stored_starter_policy_stays_and_no_key_is_offered_until_it_is_deleted()
+    {
+        await PutPolicyAsync("starter", new { requesters = new[] { "service:ci" }, requireMinApprovers = 1 });
+        var stored = (await ann.GetAsync("/api/policies/starter")).Text;
+        await SaveTemplateAsync(ann);
+
+        var checklist = await ann.GetAsync("/setup");
+
+        checklist.VisibleText().ShouldContain("service:ci can choose between the policies production-deploy and starter");
+        checklist.Text.ShouldNotContain(KeyForm);
+        (await ann.GetAsync("/api/policies/starter")).Text.ShouldBe(stored);
+        await ann.CallAsync(HttpMethod.Delete, "/api/policies/starter");
+        (await ann.GetAsync("/setup")).Text.ShouldContain(KeyForm);
+    }
+
+    [Fact]
+    public async Task Form_for_a_deleted_policy_creates_no_key()
+    {
+        var checklist = await FollowAsync(ann, await SaveTemplateAsync(ann));
+        await ann.CallAsync(HttpMethod.Delete, "/api/policies/production-deploy");
+
+        (await ann.SubmitAsync(checklist, "/keys")).Status.ShouldBe(409);
+    }
+
+    [Fact]
+    public async Task Dismissed_checklist_does_not_return()
+    {
+        await SubmitAsync(ann, "/setup/dismiss");
+
+        (await SaveTemplateAsync(ann)).Header("Location").ShouldBe("/policies/production-deploy?saved=true");
+        (await ann.GetAsync("/setup")).Header("Location").ShouldBe("/");
+    }
+
+    [Fact]
+    public async Task Key_needs_a_recent_sign_in()
+    {
+        var checklist = await FollowAsync(ann, await SaveTemplateAsync(ann));
+        site.Host.AdvanceClock(TimeSpan.FromMinutes(11));
+
+        var prompt = await ann.SubmitAsync(checklist, "/keys");
+
+        prompt.Status.ShouldBe(403);
+        CodeOf(await ann.SignInAgainAsync(prompt, Password), "first-request").ShouldContain("APPROVALS_TOKEN=ak_");
+    }
+
+    [Fact]
+    public async Task Key_needs_approval_under_two_person_administration()
+    {
+        await using var team = await LocalTeam.StartAsync("sqlite", "user:olga@example.com,user:" + Bob);
+        var olga = await team.JoinAsync("olga", Roles.Operator);
+        var second = await team.JoinAsync("bob", Roles.Approver);
+        await ApproveAsync(await SaveTemplateAsync(olga));
+        await AdminSite.ShowsAsync(olga, "/setup", "Create key");
+
+        var request = await ApproveAsync(await olga.SubmitAsync(await olga.GetAsync("/setup"), "/keys"));
+
+        CodeOf(await SubmitAsync(olga, request + "/apply"), "first-request").ShouldContain("APPROVALS_TOKEN=ak_");
+
+        async Task<string> ApproveAsync(BrowserResponse proposal)
+        {
+            proposal.Status.ShouldBe(303);
+            var path = "/approvals/" + proposal.Header("Location")![^36..];
+            (await second.CallAsync(HttpMethod.Post, $"/api{path}/approve")).Status.ShouldBe(200);
+            return path;
+        }
+    }
+
+    [Fact]
+    public async Task Empty_New_request_page_leads_only_operators_to_the_templates()
+    {
+        (await ann.GetAsync("/approvals/new")).Text.ShouldContain("href=\"/new-policy?from=expense\"");
+        (await bob.GetAsync("/approvals/new")).Text.ShouldNotContain("/new-policy");
+    }
+
+    private static async Task<BrowserResponse> SaveTemplateAsync(BrowserClient browser, params (string, string)[] changed)
+    {
+        (string, string)[] answers = [("approvers-0", Bob), ("action", "save")];
+        var saved = await browser.SubmitAsync(await browser.GetAsync(Template), "/new-policy", answers.With(changed));
+        saved.Status.ShouldBe(303, saved.VisibleText());
+        return saved;
+    }
+
+    private static string CodeOf(BrowserResponse page, string id)
+    {
+        var parts = page.Text.Split($"<code id=\"{id}\">");
+        parts.Length.ShouldBe(2, page.VisibleText());
+        return WebUtility.HtmlDecode(parts[1].Split("</code>")[0]);
+    }
+
+    private static string? PolicyOf(JsonElement request) => request.GetProperty("policy").GetProperty("name").GetString();
+
+    private static async Task<List<JsonElement>> ItemsAsync(BrowserClient browser, string path) =>
+        [.. (await browser.GetAsync(path)).Json.GetProperty("items").EnumerateArray()];
+
+    private async Task<BrowserResponse> CreateKeyAsync(params (string, string)[] changed) =>
+        await ann.SubmitAsync(await FollowAsync(ann, await SaveTemplateAsync(ann, changed)), "/keys");
+
+    private async Task PutPolicyAsync(string name, object policy) =>
+        (await ann.CallAsync(HttpMethod.Put, "/api/policies/" + name, policy)).Status.ShouldBeLessThan(300);
+
+    /// <summary>The environment is empty, because the tests themselves can run in CI.</summary>
+    private async Task<string> RunAsync(string script)
+    {
+        var file = Path.Combine(home.FullName, "pasted.sh");
+        await File.WriteAllTextAsync(file, "cd\n" + script);
+        var dotnet = Path.GetFullPath("../../..", RuntimeEnvironment.GetRuntimeDirectory());
+        var path = $"{Path.GetDirectoryName(TestedPrograms.Cli)}:{Environment.GetEnvironmentVariable("PATH")}";
+        return await Tool.RunAsync(
+            "env", "-i", $"HOME={home.FullName}", $"PATH={path}", $"DOTNET_ROOT={dotnet}", "timeout", "300", "sh", "-eu", file);
+    }
+}
