@@ -49,6 +49,13 @@ public sealed record StageRoutingView(int Index, string? Name, bool Applies, str
             : " because " + ConditionExplanation.Of(stage.When, stage.Result, context, request.Workload?.Claims, request.Form);
         if (skipped is not null)
             return because.Length == 0 ? skipped.Explanation : $"{skipped.Explanation} The stage applied{because}.";
+        if (stage is { Applies: false, Name.Length: > 0 } && MayAskInAnotherStage(request, stage.Name))
+            return $"The {stage.Name} stage does not apply{because}.";
         return $"{SkippedStageView.SubjectOf(stage.Index, stage.Name)} is {(stage.Applies ? "required" : "not required")}{because}.";
     }
+
+    /// <summary>"Finance approval is not required" is false if another stage asks finance. A lookup or fallback can ask anyone.</summary>
+    private static bool MayAskInAnotherStage(ApprovalRequest request, string name) =>
+        request.Routing?.Sources is not null
+        || request.Listed().Any(asked => asked.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
 }
