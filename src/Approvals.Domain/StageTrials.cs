@@ -1,4 +1,5 @@
 using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.Participants;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -11,8 +12,26 @@ public static class StageTrials
     /// <summary>One request for each part of each stage, because conditional stages and rules may never apply together.</summary>
     public static IEnumerable<Approval> Of(NamedPolicy policy, Func<Guid> newId, DateTimeOffset now)
     {
-        var terms = policy.Terms() with { Requester = ServerNames.Server, Initiator = null, Policy = policy.Reference };
+        var terms = TermsOf(policy);
         return terms.Stages.SelectMany(PartsOf).Select(stage => Pending(newId(), terms with { Stages = [stage] }, now));
+    }
+
+    /// <summary>The stages that a request can need together: the unconditional stages, alone and with each conditional stage.</summary>
+    /// <returns>Each request, with the lookups that it assumes to find nobody.</returns>
+    public static IEnumerable<(Approval Trial, IReadOnlyList<Lookup> Lookups)> Combined(NamedPolicy policy)
+    {
+        var terms = TermsOf(policy);
+        var stages = terms.Stages.Where(stage => CertainPartOf(stage) is not null).ToList();
+        foreach (var condition in stages.Select(stage => stage.When).Prepend(null).Distinct())
+        {
+            var together = stages.FindAll(stage => stage.When is null || stage.When == condition);
+            if (together.Count < 2)
+                continue;
+            var rules = together.SelectMany(stage => stage.Rules).Where(rule => rule.When is null);
+            var lookups = rules.SelectMany(rule => rule.Lookups ?? []).Distinct().ToList();
+            var request = terms with { Stages = together.ConvertAll(stage => CertainPartOf(stage)! with { When = null }) };
+            yield return (Pending(Guid.Empty, request, Reachability.TrialTime), lookups);
+        }
     }
 
     /// <summary>The unconditional rules of a policy's stage, and each conditional rule that some request could depend on.</summary>
@@ -40,6 +59,9 @@ public static class StageTrials
         UpdatedAt = now,
         HeadHash = "",
     };
+
+    private static ApprovalRequest TermsOf(NamedPolicy policy) =>
+        policy.Terms() with { Requester = ServerNames.Server, Initiator = null, Policy = policy.Reference };
 
     /// <summary>
     /// A lookup can always find nothing, so its fallback must be enough. Otherwise the approvers or their fallback must be.

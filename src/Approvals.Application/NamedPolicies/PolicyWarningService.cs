@@ -52,6 +52,8 @@ public sealed class PolicyWarningService(
                 }
             }
 
+            if (await SharedApproverCheck.FindAsync(policy, members, cancellationToken) is { } shared)
+                warnings.Add(shared);
             if (await timeouts.FindAsync(policy, cancellationToken) is { } timeout)
                 warnings.Add(timeout);
         }

@@ -11,7 +11,7 @@ namespace Approvals.Domain.Participants;
 public static class Reachability
 {
     /// <summary>Later than every name change, so that a trial uses everyone's current names.</summary>
-    private static readonly DateTimeOffset TrialTime = new(9000, 1, 1, 0, 0, 0, TimeSpan.Zero);
+    internal static readonly DateTimeOffset TrialTime = new(9000, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
     /// <summary>True if the named people can meet the policy of a new request.</summary>
     public static bool IsReachable(ApprovalRequest request)
