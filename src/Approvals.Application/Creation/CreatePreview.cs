@@ -14,6 +14,10 @@ namespace Approvals.Application.Creation;
 /// <param name="Stages">The stages that apply.</param>
 public sealed record CreatePreview(ApprovalStatus Status, Cause? Cause, string? Reason, IReadOnlyList<Stage> Stages, PolicyReference? Policy)
 {
+    /// <summary>The request as it would be created.</summary>
+    [JsonIgnore]
+    public Approval? Created { get; init; }
+
     /// <summary>Why each conditional stage applies or is skipped. Omitted if there are no conditional stages.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<StageRoutingView>? Routing { get; init; }
@@ -49,6 +53,7 @@ public sealed record CreatePreview(ApprovalStatus Status, Cause? Cause, string? 
             SkippedStages = SkippedStageView.Of(created),
             Unchecked = UncheckedRule.ReasonsOf(created.Request),
             Starters = StartersView.Of(created.Request),
+            Created = created,
         };
     }
 }
