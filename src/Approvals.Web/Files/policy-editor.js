@@ -30,7 +30,7 @@ function showSelectedParts() {
 showSelectedParts();
 addEventListener("change", ({ target }) => {
   showSelectedParts();
-  const needsFallback = target.name?.startsWith("source-") && target.value !== "people";
+  const needsFallback = target.name?.startsWith("source-") && !["people", "anyone"].includes(target.value);
   if (needsFallback) target.closest(".editor-item").querySelector("[data-fallback]").open = true;
 });
 

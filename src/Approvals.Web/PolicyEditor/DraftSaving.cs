@@ -22,8 +22,8 @@ internal sealed class DraftSaving(
             return await view.RejectAsync(context, model, [error]);
         }
 
-        if (RequesterChoice.FindError(model.Fields?.WhoCanRequest, draft.Document) is { } mismatch)
-            return await view.RejectAsync(context, model, [mismatch]);
+        if (model.Fields?.MissingAnswers(draft.Document).ToList() is { Count: > 0 } missing)
+            return await view.RejectAsync(context, model, missing);
 
         var caller = context.Person();
         var isSaving = form["action"] == "save";

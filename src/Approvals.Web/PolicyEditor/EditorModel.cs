@@ -58,10 +58,8 @@ public sealed record EditorModel(string Name, int Version, string Json, PolicyFi
     public EditorModel Showing(PolicyDocument document, bool asJson)
     {
         var fields = asJson ? null : PolicyFields.Of(document);
-        // A document cannot express that the operator has yet to list the requesters.
-        var awaitsRequesters = Template is not null || Fields is { WhoCanRequest: RequesterChoice.Listed, Requesters.Length: 0 };
-        if (awaitsRequesters && fields?.WhoCanRequest == RequesterChoice.Unlisted)
-            fields = fields with { WhoCanRequest = RequesterChoice.Listed };
+        if (fields is not null)
+            fields = WithOpenQuestions(fields);
         return this with
         {
             Json = fields is null ? PolicyJson.Write(document) : PolicyJson.WriteCompact(document),
@@ -76,5 +74,17 @@ public sealed record EditorModel(string Name, int Version, string Json, PolicyFi
         var document = PolicyJson.Read(context, Json, errors);
         document = document is null ? null : Fields?.ApplyTo(document, errors) ?? document;
         return errors.Count > 0 ? null : document;
+    }
+
+    /// <summary>A document cannot express that the operator has yet to list the requesters or approvers.</summary>
+    private PolicyFields WithOpenQuestions(PolicyFields fields)
+    {
+        var isNewForm = Version == 0 && Fields is null;
+        var awaitsRequesters = isNewForm || Fields is { WhoCanRequest: RequesterChoice.Listed, Requesters.Length: 0 };
+        if (awaitsRequesters && fields.WhoCanRequest == RequesterChoice.Unlisted)
+            fields = fields with { WhoCanRequest = RequesterChoice.Listed };
+        if (isNewForm || Fields?.Stages.Any(stage => stage.AwaitsApprovers) == true)
+            fields = fields with { Stages = [.. fields.Stages.Select(stage => stage.AskingForApprovers())] };
+        return fields;
     }
 }

@@ -109,6 +109,18 @@ public sealed record PolicyFields(string Description, string Requesters, IReadOn
         IEnumerable<int> Indexes(string name, int max) => Enumerable.Range(0, max).TakeWhile(index => form.ContainsKey($"{name}-{index}"));
     }
 
+    /// <summary>Only the review and saving require these answers, so that an incomplete draft can be tried or edited as JSON.</summary>
+    public IEnumerable<string> MissingAnswers(PolicyDocument policy)
+    {
+        if (RequesterChoice.FindError(WhoCanRequest, policy) is { } mismatch)
+            yield return mismatch;
+        foreach (var (index, _) in Stages.Index().Where(stage => stage.Item.AwaitsApprovers))
+        {
+            var label = Stages.Count == 1 ? "Approvers" : $"Approvers of stage {index + 1}";
+            yield return $"{label}: Add the people or groups who approve.";
+        }
+    }
+
     /// <summary>The request form as typed. Its fields determine the types in comparisons.</summary>
     public IReadOnlyList<InputSpec> RequestForm() => [.. Inputs.Select(input => input.ToSpec())];
 

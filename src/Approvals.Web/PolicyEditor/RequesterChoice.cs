@@ -16,7 +16,6 @@ internal static class RequesterChoice
         return policy.Requesters?.Count > 0 ? Listed : Unlisted;
     }
 
-    /// <summary>Only the review and saving check this, so that an operator can try a draft before choosing its requesters.</summary>
     /// <returns>Null if the policy does what the answer says.</returns>
     public static string? FindError(string? answer, PolicyDocument policy) => (answer, Of(policy)) switch
     {

@@ -12,6 +12,7 @@ public sealed record RuleFields(RuleSpec? Original)
     public const string Manager = "manager";
     public const string Owner = "owner";
     public const string Group = "group";
+    public const string Anyone = "anyone";
 
     /// <summary>Keeps approvers that no other source can express, such as a lookup together with a user.</summary>
     public const string Unchanged = "unchanged";
@@ -39,6 +40,9 @@ public sealed record RuleFields(RuleSpec? Original)
     /// <summary>Null if the rule always applies.</summary>
     public ConditionFields? When { get; init; }
 
+    /// <summary>An empty list would let any approver decide, which the operator must choose explicitly.</summary>
+    public bool AwaitsApprovers => Source == People && PrincipalLines.Read(Approvers) is null;
+
     /// <summary>True if the rule needs every user that it names, so that none of them could request without a fallback.</summary>
     public bool NeedsEveryApprover => PrincipalLines.Read(Approvers) is { } names
         && names.All(name => name.StartsWith("user:", StringComparison.OrdinalIgnoreCase))
@@ -54,6 +58,8 @@ public sealed record RuleFields(RuleSpec? Original)
             When = rule.When is null ? null : ConditionFields.Of(rule.When, form),
         };
         var names = rule.From ?? [];
+        if (names.Count == 0)
+            return fields with { Source = Anyone };
         if (!rule.HasLookup())
             return fields with { Approvers = PrincipalLines.Text(names) };
         if (names is [Manager or Owner])
@@ -89,6 +95,7 @@ public sealed record RuleFields(RuleSpec? Original)
         {
             Manager or Owner => [Source],
             Group => [GroupLookup(form)],
+            Anyone => NamesIn("", Original?.From),
             Unchanged => Original?.From,
             _ => NamesIn(Approvers, Original?.From),
         };
@@ -97,7 +104,7 @@ public sealed record RuleFields(RuleSpec? Original)
         else if (Source == Group && Fallback.Length == 0)
             errors.Add($"Fallback of {label}: List who approves if the field names no known group.");
         // An alternative that was left empty would let any approver complete the stage.
-        if (approvers is null && Original is null)
+        if (approvers is null && Original is null && Source != Anyone)
             errors.Add($"Approvers of {label}: Add people or groups, or remove the rule.");
         return (Original ?? new RuleSpec(null, null)) with
         {

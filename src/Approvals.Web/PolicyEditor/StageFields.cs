@@ -27,6 +27,8 @@ public sealed record StageFields(string Name, IReadOnlyList<IReadOnlyList<RuleFi
 
     public bool HasCondition => When is not null || Rules.Any(rule => rule.When is not null);
 
+    public bool AwaitsApprovers => Rules.Any(rule => rule.AwaitsApprovers);
+
     public bool AlwaysApplies => When is null && Rules.Any(rule => rule.When is null);
 
     /// <summary>True if the stage consists of nothing but its approvers.</summary>
@@ -72,6 +74,14 @@ public sealed record StageFields(string Name, IReadOnlyList<IReadOnlyList<RuleFi
             .. Enumerable.Range(0, MaxRules).Select(rule => new RulePosition(index, set, rule))
                 .TakeWhile(at => form.ContainsKey(at.Field("approvers"))).Select(at => RuleFields.Read(form, at)),
         ];
+    }
+
+    /// <summary>Asks for the approvers of each rule that names nobody.</summary>
+    public StageFields AskingForApprovers()
+    {
+        return this with { Sets = [.. Sets.Select(rules => rules.Select(Asking).ToList())] };
+
+        static RuleFields Asking(RuleFields rule) => rule.Source == RuleFields.Anyone ? rule with { Source = RuleFields.People } : rule;
     }
 
     /// <summary>A rule's name in messages and for screen readers.</summary>
