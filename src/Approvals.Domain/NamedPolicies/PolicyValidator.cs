@@ -1,5 +1,6 @@
 using System.Buffers;
 using Approvals.Domain.Creation;
+using Approvals.Domain.Inputs;
 using Approvals.Domain.NamedPolicies.Examples;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
@@ -33,6 +34,14 @@ public static class PolicyValidator
         ConditionSpecReader.Check(errors, terms);
         var stages = PolicySpecReader.Stages(errors, terms);
         return errors.Any ? null : stages[0];
+    }
+
+    /// <returns>Null if the field is invalid.</returns>
+    public static InputDefinition? FormFieldOf(InputSpec draft)
+    {
+        var errors = new ValidationErrors();
+        var form = InputSpecReader.ReadForm(errors, [draft]);
+        return errors.Any ? null : form[0];
     }
 
     /// <returns>The document to store, or null with the messages by field.</returns>

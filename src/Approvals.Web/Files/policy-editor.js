@@ -1,3 +1,5 @@
+import "./policy-lines.js";
+
 const draft = () => document.querySelector("[data-policy-draft]");
 
 const removeAll = (selector) => document.querySelectorAll(selector).forEach((element) => element.remove());

@@ -25,6 +25,10 @@ internal static class PolicyText
     public static Sentence Stage(Stage stage) => Sentence.Of(
         $"{Rules(stage)}{Options(stage)}{(stage.When is { } when ? " if " + ConditionText.Of(when) : "")}");
 
+    /// <summary>A field of the request form, without its name.</summary>
+    public static Sentence FormField(InputDefinition input) =>
+        Sentence.Plain(WithDetails(TypeOf(input) ?? "text", [input.Required ? "required" : null, .. ConstraintsOf(input)]));
+
     /// <summary>Who can request, in a few words.</summary>
     public static Sentence RequesterOutline(NamedPolicy policy)
     {
@@ -207,21 +211,22 @@ internal static class PolicyText
     private static Sentence InputLines(IEnumerable<InputDefinition> inputs) =>
         Sentence.Plain(string.Join('\n', inputs.Select(input => input.Label is null ? Input(input) : $"{input.Name}: {Input(input)}")));
 
-    private static string Input(InputDefinition input) => WithDetails(
-        input.Label ?? input.Name,
-        input.Required ? "required" : null,
-        input.Type switch
-        {
-            InputType.Number => "a number",
-            InputType.Money => $"an amount in {input.Currency}",
-            InputType.Date => "a date",
-            InputType.Link => "a link",
-            InputType.Boolean => "yes or no",
-            InputType.Choice => All(input.Choices!, "or"),
-            _ => null,
-        },
-        input.Pattern is null ? null : $"must match {input.Pattern}",
-        input.Default is null ? null : $"default: {input.Default}");
+    private static string Input(InputDefinition input) =>
+        WithDetails(input.Label ?? input.Name, [input.Required ? "required" : null, TypeOf(input), .. ConstraintsOf(input)]);
+
+    private static string? TypeOf(InputDefinition input) => input.Type switch
+    {
+        InputType.Number => "a number",
+        InputType.Money => $"an amount in {input.Currency}",
+        InputType.Date => "a date",
+        InputType.Link => "a link",
+        InputType.Boolean => "yes or no",
+        InputType.Choice => All(input.Choices!, "or"),
+        _ => null,
+    };
+
+    private static string?[] ConstraintsOf(InputDefinition input) =>
+        [input.Pattern is null ? null : $"must match {input.Pattern}", input.Default is null ? null : $"default: {input.Default}"];
 
     private static string Highlighted(Highlight highlight) => WithDetails(NameOf(highlight), DetailsOf(highlight));
 

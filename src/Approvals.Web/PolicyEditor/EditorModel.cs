@@ -48,6 +48,12 @@ public sealed record EditorModel(string Name, int Version, string Json, PolicyFi
     /// <inheritdoc cref="FormEdit.Focus"/>
     public string? Focus { get; init; }
 
+    /// <inheritdoc cref="FormEdit.Path"/>
+    public string? EditedPath { get; init; }
+
+    /// <summary>The fields that make the draft invalid, such as <c>stages[1].when</c>.</summary>
+    public IReadOnlyList<string> InvalidPaths { get; init; } = [];
+
     public string? Banner { get; init; }
 
     public IReadOnlyList<string> Errors { get; init; } = [];

@@ -61,7 +61,9 @@ internal static class EditorPages
             Fields = model.Fields is null ? null : await names.QualifyGroupsAsync(model.Fields, caller, aborted),
         };
         if (model.Fields is { } fields && FormEdit.Of(fields, action) is { } edit)
-            return await view.RenderAsync(context, model with { Fields = edit.Fields, Focus = edit.Focus });
+            return await view.RenderAsync(context, model with { Fields = edit.Fields, Focus = edit.Focus, EditedPath = edit.Path });
+        if (action == "describe")
+            return await view.RenderAsync(context, model);
 
         var errors = new List<string>();
         if (model.ReadDocument(context, errors) is not { } document)

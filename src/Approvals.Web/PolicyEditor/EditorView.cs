@@ -24,6 +24,7 @@ internal sealed class EditorView(PolicyChanges changes, DraftTrials trials, Requ
         model = model with
         {
             Warnings = warnings?.Value ?? [],
+            InvalidPaths = draft is null && document is not null ? [.. PolicyValidator.Validate(document, defaults).Errors.Keys] : [],
             Examples = document?.Examples ?? [],
             ExampleFailures = draft is null ? null : ExampleRunner.Failures(draft.Document, defaults),
             IsUnsaved = HttpMethods.IsPost(context.Request.Method) && !IsStored(draft, model.Current),

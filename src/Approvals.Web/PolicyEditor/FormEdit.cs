@@ -2,7 +2,8 @@ namespace Approvals.Web.PolicyEditor;
 
 /// <summary>The result of a button that adds, moves or removes a part of the form. It works even while fields are invalid.</summary>
 /// <param name="Focus">The ID of the element, or the action of the button, that gets the focus.</param>
-internal sealed record FormEdit(PolicyFields Fields, string Focus)
+/// <param name="Path">The part to open, such as <c>stages[1]</c>; null if the edit removed it.</param>
+internal sealed record FormEdit(PolicyFields Fields, string Focus, string? Path = null)
 {
     /// <param name="action">A verb and an index or <see cref="RulePosition.Key"/>, such as <c>remove-stage:1</c>.</param>
     /// <returns>Null if the action is not an edit that these fields allow.</returns>
@@ -24,7 +25,7 @@ internal sealed record FormEdit(PolicyFields Fields, string Focus)
         if (verb == "insert-stage" && index <= stages.Count && stages.Count < PolicyFields.MaxStages)
         {
             stages.Insert(index, StageFields.Empty);
-            return new FormEdit(fields with { Stages = stages }, $"approvers-{index}");
+            return new FormEdit(fields with { Stages = stages }, $"approvers-{index}", $"stages[{index}]");
         }
 
         if (verb == "remove-stage" && index < stages.Count && stages.Count > 1)
@@ -33,7 +34,9 @@ internal sealed record FormEdit(PolicyFields Fields, string Focus)
             return new FormEdit(fields with { Stages = stages }, $"stage-box-{Math.Min(index, stages.Count - 1)}");
         }
 
-        return Move(stages, "stage", verb, index) is { } focus ? new FormEdit(fields with { Stages = stages }, focus) : null;
+        if (Move(stages, "stage", verb, index) is not { } moved)
+            return null;
+        return new FormEdit(fields with { Stages = stages }, moved.Focus, $"stages[{moved.Index}]");
     }
 
     private static FormEdit? OfStageCondition(PolicyFields fields, string verb, int index)
@@ -84,7 +87,7 @@ internal sealed record FormEdit(PolicyFields Fields, string Focus)
         };
 
     private static FormEdit WithStage(PolicyFields fields, int index, StageFields changed, string focus) =>
-        new(fields with { Stages = [.. fields.Stages.Select((other, at) => at == index ? changed : other)] }, focus);
+        new(fields with { Stages = [.. fields.Stages.Select((other, at) => at == index ? changed : other)] }, focus, $"stages[{index}]");
 
     private static FormEdit? OfInputs(PolicyFields fields, string verb, int index)
     {
@@ -93,26 +96,28 @@ internal sealed record FormEdit(PolicyFields Fields, string Focus)
         {
             inputs.Insert(index, InputFields.Empty);
             var isEnforced = fields.EnforceForm || inputs.Count == 1;
-            return new FormEdit(fields with { Inputs = inputs, EnforceForm = isEnforced }, $"field-name-{index}");
+            return new FormEdit(fields with { Inputs = inputs, EnforceForm = isEnforced }, $"field-name-{index}", $"form[{index}]");
         }
 
         if (verb == "remove-field" && index < inputs.Count)
         {
             inputs.RemoveAt(index);
             var next = inputs.Count == 0 ? "insert-field:0" : $"field-box-{Math.Min(index, inputs.Count - 1)}";
-            return new FormEdit(fields with { Inputs = inputs, EnforceForm = fields.EnforceForm && inputs.Count > 0 }, next);
+            return new FormEdit(fields with { Inputs = inputs, EnforceForm = fields.EnforceForm && inputs.Count > 0 }, next, "form");
         }
 
-        return Move(inputs, "field", verb, index) is { } focus ? new FormEdit(fields with { Inputs = inputs }, focus) : null;
+        if (Move(inputs, "field", verb, index) is not { } moved)
+            return null;
+        return new FormEdit(fields with { Inputs = inputs }, moved.Focus, $"form[{moved.Index}]");
     }
 
-    /// <returns>The focus: the same button of the moved item, or the item itself at the end of the list. Null if nothing moved.</returns>
-    private static string? Move<T>(List<T> items, string kind, string verb, int index)
+    /// <returns>Null if nothing moved. The focus is the same button of the moved item, or the item at an end of the list.</returns>
+    private static (int Index, string Focus)? Move<T>(List<T> items, string kind, string verb, int index)
     {
         var target = verb == $"up-{kind}" ? index - 1 : verb == $"down-{kind}" ? index + 1 : -1;
         if (index >= items.Count || target < 0 || target >= items.Count)
             return null;
         items.Reverse(Math.Min(index, target), 2);
-        return target == 0 || target == items.Count - 1 ? $"{kind}-box-{target}" : $"{verb}:{target}";
+        return (target, target == 0 || target == items.Count - 1 ? $"{kind}-box-{target}" : $"{verb}:{target}");
     }
 }

@@ -1,4 +1,7 @@
+using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Requests;
+using Approvals.Web.Components;
+using Approvals.Web.NamedPolicies;
 
 namespace Approvals.Web.PolicyEditor;
 
@@ -64,6 +67,9 @@ public sealed record InputFields(InputSpec Original)
         Default = TypedValues.Text(Default, Original.Default),
         Required = TypedValues.Flag(IsRequired, Original.Required),
     };
+
+    /// <returns>Null if the field is incomplete or invalid.</returns>
+    public Sentence? Describe() => PolicyValidator.FormFieldOf(ToSpec()) is { } input ? PolicyText.FormField(input) : null;
 
     private IReadOnlyList<string?>? ChoicesOf(string typed)
     {

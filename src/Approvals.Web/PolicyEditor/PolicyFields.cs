@@ -53,6 +53,9 @@ public sealed record PolicyFields(string Description, string Requesters, IReadOn
     public bool StagesSetTime => Stages.Count > 0
         && (Stages.All(stage => stage.Time.IsSet) || Stages.TakeWhile(stage => stage.Time.IsSet).Any(stage => stage.AlwaysApplies));
 
+    /// <summary>True if a number under More options cannot be read.</summary>
+    public bool HasUnreadableOption => TypedValues.IsInvalidNumber(Validity.Amount) || TypedValues.IsInvalidNumber(SignInMinutes);
+
     /// <returns>Null if the form cannot show the policy without changing it.</returns>
     public static PolicyFields? Of(PolicyDocument policy)
     {

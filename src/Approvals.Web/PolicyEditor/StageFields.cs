@@ -1,4 +1,7 @@
+using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Requests;
+using Approvals.Web.Components;
+using Approvals.Web.NamedPolicies;
 
 namespace Approvals.Web.PolicyEditor;
 
@@ -82,6 +85,16 @@ public sealed record StageFields(string Name, IReadOnlyList<IReadOnlyList<RuleFi
         return this with { Sets = [.. Sets.Select(rules => rules.Select(Asking).ToList())] };
 
         static RuleFields Asking(RuleFields rule) => rule.Source == RuleFields.Anyone ? rule with { Source = RuleFields.People } : rule;
+    }
+
+    /// <returns>Null if the stage is incomplete or invalid.</returns>
+    public Sentence? Describe(IReadOnlyList<InputSpec> form)
+    {
+        var errors = new List<string>();
+        var spec = ToSpec(0, form, errors);
+        if (errors.Count > 0 || AwaitsApprovers)
+            return null;
+        return PolicyValidator.StageOf(spec) is { } stage ? PolicyText.Stage(stage) : null;
     }
 
     /// <summary>A rule's name in messages and for screen readers.</summary>

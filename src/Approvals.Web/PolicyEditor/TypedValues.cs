@@ -22,6 +22,8 @@ internal static class TypedValues
         return null;
     }
 
+    public static bool IsInvalidNumber(string typed) => typed.Length > 0 && Number(typed, "", []) is null;
+
     public static int? Index(string text) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var at) ? at : null;
 
     public static bool? Flag(bool isChecked, bool? before) => isChecked ? true : before == false ? false : null;

@@ -1,0 +1,19 @@
+using Approvals.Domain.NamedPolicies;
+
+namespace Approvals.Web.PolicyEditor;
+
+/// <summary>Finds the parts of the form that need attention, by paths such as <c>stages[1]</c>.</summary>
+/// <param name="OpenPaths">The fields that are invalid, or that a button has just changed.</param>
+public sealed record DraftNotes(IReadOnlyList<PolicyWarning> Warnings, IReadOnlyList<string> OpenPaths)
+{
+    public static DraftNotes None { get; } = new([], []);
+
+    public static DraftNotes Of(EditorModel model) =>
+        new(model.Warnings, [.. model.InvalidPaths.Append(model.EditedPath).OfType<string>()]);
+
+    public IEnumerable<PolicyWarning> WarningsIn(params string[] parts) => Warnings.Where(warning => IsIn(warning.Path, parts));
+
+    public bool Opens(params string[] parts) => OpenPaths.Any(path => IsIn(path, parts));
+
+    private static bool IsIn(string path, string[] parts) => parts.Any(part => path.StartsWith(part, StringComparison.Ordinal));
+}
