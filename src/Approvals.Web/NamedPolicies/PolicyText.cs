@@ -58,18 +58,18 @@ internal static class PolicyText
         policy.Terms().Listed().Concat((policy.Document.Requesters ?? []).Select(PrincipalOf).OfType<Principal>());
 
     /// <summary>Everything but the requesters, stages, highlights and examples, by topic. Empty topics are omitted.</summary>
-    public static IEnumerable<(string Topic, List<Sentence> Sentences)> Topics(NamedPolicy policy, ApprovalRequest terms)
+    public static IEnumerable<PolicyTopic> Topics(NamedPolicy policy, ApprovalRequest terms)
     {
-        (string Topic, List<Sentence> Sentences)[] topics =
+        PolicyTopic[] topics =
         [
-            ("Time to decide", [Sentence.Plain(Deadline(terms))]),
-            ("Escalation", [.. Escalation(terms)]),
-            ("Automatic decisions", [.. AutomaticDecisions(terms).Select(Sentence.Plain)]),
-            ("Conditions", [.. Conditions(policy).Select(Sentence.Plain)]),
-            ("Requests", [.. Requests(policy, terms).Select(Sentence.Plain)]),
-            ("Voting", [.. Voting(policy, terms).Select(Sentence.Plain)]),
-            ("After approval", [.. AfterApproval(policy, terms).Select(Sentence.Plain)]),
-            ("Notifications", [.. Notifications(policy, terms).Select(Sentence.Plain)]),
+            new("Time to decide", [Sentence.Plain(Deadline(terms))]),
+            new("Escalation", [.. Escalation(terms)]),
+            new("Automatic decisions", [.. AutomaticDecisions(terms).Select(Sentence.Plain)]),
+            new("Conditions", [.. Conditions(policy).Select(Sentence.Plain)]),
+            new("Requests", [.. Requests(policy, terms).Select(Sentence.Plain)], IsDetail: true),
+            new("Voting", [.. Voting(policy, terms).Select(Sentence.Plain)]),
+            new("After approval", [.. AfterApproval(policy, terms).Select(Sentence.Plain)], IsDetail: true),
+            new("Notifications", [.. Notifications(policy, terms).Select(Sentence.Plain)], IsDetail: true),
         ];
         return topics.Where(topic => topic.Sentences.Count > 0);
     }
