@@ -8,6 +8,7 @@ function markChanged({ target }) {
   // The server puts a condition into words, so the words are outdated once the operator changes the condition.
   target.closest(".condition")?.querySelector("[data-condition-words]")?.replaceChildren("…");
   if (/^(timeout-|unit-|timeoutAction)/.test(target.name)) removeAll("[data-stage-times]");
+  if (target.closest("#stages")) removeAll("[data-approver-warnings]");
   if (!target.closest("[data-policy-draft]") || target.name === "try-name") return;
   if (target.name !== "name") removeAll(".trial-result, [data-offered-example]");
   if (target.closest("#try")) return;

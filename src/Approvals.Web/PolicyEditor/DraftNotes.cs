@@ -8,8 +8,9 @@ public sealed record DraftNotes(IReadOnlyList<PolicyWarning> Warnings, IReadOnly
 {
     public static DraftNotes None { get; } = new([], []);
 
+    /// <summary>A review lists every warning above its Save button, so the form does not repeat them.</summary>
     public static DraftNotes Of(EditorModel model) =>
-        new(model.Warnings, [.. model.InvalidPaths.Append(model.EditedPath).OfType<string>()]);
+        new(model.Review is null ? model.Warnings : [], [.. model.InvalidPaths.Append(model.EditedPath).OfType<string>()]);
 
     public IEnumerable<PolicyWarning> WarningsIn(params string[] parts) => Warnings.Where(warning => IsIn(warning.Path, parts));
 
