@@ -27,7 +27,7 @@ internal sealed class DraftSaving(
 
         var caller = context.Person();
         var isSaving = form["action"] == "save";
-        var result = isSaving
+        var result = isSaving && !model.IsUnchanged(draft)
             ? await changes.SaveAsync(model.Name, draft.Document, caller, model.Version, context.RequestAborted)
             : await policies.PutAsync(model.Name, draft.Document, caller, [model.Version], isDryRun: true, context.RequestAborted);
         if (result.Errors is { } errors)

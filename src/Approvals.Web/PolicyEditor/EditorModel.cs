@@ -60,6 +60,10 @@ public sealed record EditorModel(string Name, int Version, string Json, PolicyFi
 
     public string Address => Version == 0 ? EditorPages.NewAddress : $"/policies/{Name}/edit";
 
+    /// <summary>True if saving needs no new version, which would end allowances. Detaching a policy from its file is a change.</summary>
+    public bool IsUnchanged(NamedPolicy draft) =>
+        Current is { Source: null } && PolicyComparison.ChangedFields(Current.Document, draft.Document).Count == 0;
+
     /// <summary>Shows a document in the JSON view, or in the form if the form can show it.</summary>
     public EditorModel Showing(PolicyDocument document, bool asJson)
     {
