@@ -39,6 +39,14 @@ public sealed class RoutingTests
     }
 
     [Fact]
+    public void Skipped_stage_does_not_deny_an_approval_that_another_stage_requires()
+    {
+        var request = Routed(Stages(Large).Replace("user:ann", "group:cfo", StringComparison.Ordinal), """{"amount":5}""");
+
+        StageRoutingView.Of(request)!.Single().Explanation.ShouldBe("The CFO stage does not apply because amount (5) is not over 10,000.");
+    }
+
+    [Fact]
     public void Rejection_rule_needs_a_condition_and_a_reason() =>
         Validate(""" "autoReject":[{}]""", "{}").Errors.Keys.ShouldBe(["autoReject[0].reason", "autoReject[0].when"], ignoreOrder: true);
 

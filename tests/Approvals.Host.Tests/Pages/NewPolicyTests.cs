@@ -39,7 +39,8 @@ public sealed class NewPolicyTests(SharedBrowserTestHost shared)
         using var root = await OperatorAsync();
 
         var form = await root.GetAsync($"{Editor}?from={template}");
-        var review = await root.SubmitAsync(form, Editor, ("name", "unsaved"), ("requesters", "service:unsaved"), ("action", "review"));
+        var review = await root.SubmitAsync(
+            form, Editor, ("name", "unsaved"), ("requesters", "service:unsaved"), ("approvers-0", "group:leads"), ("action", "review"));
 
         (ValueOf(form, "audience"), ValueOf(form, "requesters"), ValueOf(form, "timeoutAction")).ShouldBe((audience, listed, "reject"));
         review.Status.ShouldBe(200, review.VisibleText());
@@ -55,11 +56,31 @@ public sealed class NewPolicyTests(SharedBrowserTestHost shared)
         using var root = await OperatorAsync();
         (string, string)[] typed = [("name", "unsaved"), ("audience", audience), ("requesters", requesters), ("action", "review")];
 
-        var review = await root.SubmitAsync(await root.GetAsync(Editor), Editor, typed);
+        var review = await root.SubmitAsync(await root.GetAsync(Editor), Editor, [.. typed, ("approvers-0", "group:leads")]);
         var json = await root.SubmitAsync(review, Editor, ("action", "json"));
 
         review.Status.ShouldBe(status, review.VisibleText());
         ValueOf(json, "json").Contains("\"everyone\": true", StringComparison.Ordinal).ShouldBe(audience == "everyone");
+    }
+
+    [Fact]
+    public async Task New_policy_asks_who_approves_and_offers_two_kinds_of_requesters()
+    {
+        using var root = await OperatorAsync();
+        var form = await root.GetAsync(Editor + "?from=deploy");
+        var json = await root.SubmitAsync(form, Editor, ("name", "unsaved"), ("requesters", ""), ("action", "json"));
+        (string, string)[] typed = [("name", "unsaved"), ("audience", "everyone")];
+
+        foreach (var page in new[] { form, await root.SubmitAsync(json, Editor, ("action", "form")) })
+        {
+            page.Text.ShouldNotContain("value=\"unlisted\"");
+            var refused = await root.SubmitAsync(page, Editor, [.. typed, ("action", "save")]);
+            refused.Status.ShouldBe(422);
+            refused.VisibleText().ShouldContain("Approvers: Add the people or groups who approve.");
+            (await root.SubmitAsync(refused, Editor, ("source-0", "anyone"), ("action", "review"))).Status.ShouldBe(200);
+        }
+
+        (await root.SubmitAsync(json, Editor, ("action", "review"))).VisibleText().ShouldContain("A rule names no approvers");
     }
 
     [Fact]

@@ -135,7 +135,7 @@ public sealed class PolicyEditorFormTests(SharedBrowserTestHost shared)
     {
         using var editor = await OpenAsync("form-warning", $"'autoApprove':{{'path':'/a','op':'eq','value':1}},'stages':[{Support},{Cfo}]");
 
-        var stages = editor.Page.Text.Split("id=\"stage-box-")[1..].Select(stage => stage.Split("</fieldset>")[0]).ToList();
+        var stages = editor.Page.Text.Split("<summary id=\"stage-box-")[1..].Select(stage => stage.Split("</fieldset>")[0]).ToList();
 
         stages[0].ShouldNotMatch("Warning:.*mandatory");
         stages[1].ShouldMatch("Warning:.*mandatory");

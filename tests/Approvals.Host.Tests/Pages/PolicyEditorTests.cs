@@ -59,7 +59,7 @@ public sealed class PolicyEditorTests(SharedBrowserTestHost shared)
         refused.VisibleText().ShouldContain("infra/policies/edit-race.yaml");
         FormFields.AllOf(refused.Text, editor).ShouldContain(("description", "Mine"));
         ((string?)(await PolicyAsync(root, "edit-race"))["description"]).ShouldBe("Theirs");
-        (string, string)[] namesake = [("name", "edit-race"), ("audience", "unlisted"), ("action", "review")];
+        (string, string)[] namesake = [("name", "edit-race"), ("audience", "everyone"), ("source-0", "anyone"), ("action", "review")];
         (await root.SubmitAsync(await root.GetAsync("/new-policy"), "/new-policy", namesake)).Status.ShouldBe(409);
     }
 
