@@ -153,8 +153,9 @@ public sealed class FirstWeekTests(SqliteTestSite site) : IAsyncLifetime
         await admin.Locator("#name").FillAsync("database-access");
         await admin.Locator("#requesters-entry").FillAsync(Ann);
         await admin.Locator("#approvers-0-entry").FillAsync("security");
-        await admin.GetByText("More options").ClickAsync();
+        await admin.Locator("#stage-box-0").ClickAsync();
         await ClickAsync(admin, "Add stage");
+        await admin.GetByText("More options").ClickAsync();
         await admin.Locator("#approvers-1-entry").FillAsync(Lena);
         await admin.Locator("#description").FillAsync("Temporary access to a production database");
         await ClickAsync(admin, "Review changes");

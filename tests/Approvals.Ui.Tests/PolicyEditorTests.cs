@@ -13,6 +13,7 @@ public sealed class PolicyEditorTests(SqliteTestSite site) : IClassFixture<Sqlit
         await using var owen = await Person.SignInAsync(site, "owen@example.com", roles: "operator", path: "/policies/refunds/edit");
         var page = owen.Page;
 
+        await owen.PressOnAsync(page.Locator("#stage-box-0"));
         await owen.GoAsync(owen.Button("Add stage"));
         await Expect(page.Locator("#approvers-1-entry")).ToBeFocusedAsync();
         await page.Keyboard.TypeAsync("cfo@example.com");
@@ -23,17 +24,19 @@ public sealed class PolicyEditorTests(SqliteTestSite site) : IClassFixture<Sqlit
         await owen.TypeAsync(page.Locator("#when-value-1"), "1000");
         await owen.GoAsync(owen.Button("Move up stage 2"));
         await Expect(page.Locator("#stage-box-0")).ToBeFocusedAsync();
-        await Expect(page.Locator("#stage-box-0")).ToContainTextAsync("Applies when amount is greater than 1000");
+        await Expect(page.Locator(".condition").First).ToContainTextAsync("Applies when amount is greater than 1000");
         await Expect(page.GetByLabel("Mandatory").First).ToBeCheckedAsync();
 
         await owen.TypeAsync(page.Locator("#when-value-0"), "2000");
-        await Expect(page.Locator("#stage-box-0")).Not.ToContainTextAsync("is greater than 1000");
+        await Expect(page.Locator(".condition").First).Not.ToContainTextAsync("is greater than 1000");
+        await owen.PressOnAsync(page.GetByText("More options", new() { Exact = true }));
         await owen.TypeAsync(page.Locator("#try-context"), """{"amount": 1500}""");
         await owen.GoAsync(owen.Button("Try this context"));
         await Expect(page.Locator(".trial-result")).ToContainTextAsync("amount (1,500) is not over 2,000");
         (await owen.ViolationsAsync("a condition, a form field and a trial in the editor")).ShouldBeEmpty();
 
         await site.PutPolicyAsync("refunds", new { approvers = new[] { "user:bob@example.com" } });
+        await owen.PressOnAsync(page.Locator("#stage-box-0"));
         // Enter in a text field reviews the draft.
         await owen.GoAsync(page.Locator("#stage-0"));
         await Expect(page.Locator("#conflict-title")).ToBeFocusedAsync();
@@ -54,6 +57,7 @@ public sealed class PolicyEditorTests(SqliteTestSite site) : IClassFixture<Sqlit
         await Expect(page.Locator("#fallback-0-entry")).ToBeHiddenAsync();
         await Expect(page.Locator("#group-prefix-0")).ToBeHiddenAsync();
 
+        await owen.PressOnAsync(page.Locator("#stage-box-0"));
         await owen.GoAsync(owen.Button("Add alternative to stage 1"));
         await owen.GoAsync(owen.Button("Add condition to stage 1"));
         await page.Locator("#when-source-0").SelectOptionAsync("/time/weekday");
@@ -89,6 +93,7 @@ public sealed class PolicyEditorTests(SqliteTestSite site) : IClassFixture<Sqlit
         (await owen.ViolationsAsync("an escalation and an example in the editor")).ShouldBeEmpty();
         await owen.GoAsync(owen.Button("Review changes"));
         await page.WaitForFunctionAsync(IsGuarded);
+        await owen.PressOnAsync(page.GetByText("More options", new() { Exact = true }));
         await owen.TypeAsync(page.Locator("#description"), "Corrected after the review");
         await Expect(page.Locator("[data-outdated-review]")).ToBeVisibleAsync();
         await Expect(page.Locator(".policy-facts")).ToHaveCountAsync(0);

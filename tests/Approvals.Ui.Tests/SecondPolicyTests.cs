@@ -115,6 +115,7 @@ public sealed class SecondPolicyTests(SqliteTestSite site) : IAsyncLifetime, IDi
     {
         await StartPolicyAsync(admin, "Deploy", "production-deploy");
         await admin.Locator(".picker-box:has(#requesters-entry) [name=remove-chip]").ClickAsync();
+        await admin.GetByText("More options").ClickAsync();
         await admin.Locator("#requesters-entry").FillAsync("engineering");
         await admin.Locator("#approvers-0-entry").FillAsync("release");
         await admin.Locator("#description").FillAsync("Engineers deploy to production.");
@@ -126,6 +127,7 @@ public sealed class SecondPolicyTests(SqliteTestSite site) : IAsyncLifetime, IDi
     {
         await StartPolicyAsync(admin, "Expense", "expenses");
         await Expect(admin.Locator("[name=audience][value=everyone]")).ToBeCheckedAsync();
+        await admin.Locator("#stage-box-1").ClickAsync();
         await admin.Locator("#when-value-1").FillAsync("500");
         await SavePolicyAsync(admin);
         await Expect(admin.GetByRole(AriaRole.Table, new() { Name = "Approval rules" }).Locator("tbody tr"))

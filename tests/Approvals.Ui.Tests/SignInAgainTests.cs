@@ -117,6 +117,7 @@ public sealed class SignInAgainTests(SignInAgainTests.SiteWithClock site) : ICla
         var stages = new[] { "ann", "bob" }.Select(name => new { name, rules = new[] { new { from = new[] { $"user:{name}" } } } });
         await site.PutPolicyAsync(policy, new { stages });
         await page.GotoAsync($"{site.First.Url}/policies/{policy}/edit");
+        await page.Locator("#stage-box-0").ClickAsync();
         await page.Locator("#stage-0").FillAsync("Typed before the sign-in");
         site.SetClock(minutes: 11);
         await page.Locator("#stage-0").PressAsync("Enter");
