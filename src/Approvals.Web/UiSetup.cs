@@ -1,4 +1,6 @@
 using System.IO.Compression;
+using Approvals.Application.Keys;
+using Approvals.Application.NamedPolicies;
 using Approvals.Http.Requests;
 using Approvals.Web.Accounts;
 using Approvals.Web.Agents;
@@ -47,6 +49,8 @@ public static class UiSetup
         services.AddSingleton<PeopleReader>();
         services.AddSingleton<RecentLinks>();
         services.AddSingleton<PolicyChanges>();
+        services.AddSingleton<RequesterKeys>();
+        services.AddSingleton<PolicyChoiceFinder>();
         services.AddSingleton<GuideLibrary>();
         services.AddSingleton<NameSuggestions>();
         services.AddSingleton<NameCheck>();
@@ -55,6 +59,7 @@ public static class UiSetup
         services.AddSingleton<DraftTrials>();
         services.AddSingleton<EditorView>();
         services.AddSingleton<GroupReader>();
+        services.AddSingleton<PipelineReader>();
         // With the default level, which is the fastest, the first load of the inbox exceeds 60 KB.
         services.Configure<BrotliCompressionProviderOptions>(brotli => brotli.Level = CompressionLevel.Optimal);
         services.AddResponseCompression(compression =>
@@ -105,7 +110,7 @@ public static class UiSetup
         pages.MapChangePassword();
         pages.MapPasskeyPages();
         pages.MapDevicePages();
-        pages.MapChecklistForms();
+        pages.MapChecklist();
         pages.MapKeyPages();
         pages.MapApplyForm();
         pages.MapGroupPages();

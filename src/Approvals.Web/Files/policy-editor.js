@@ -1,3 +1,5 @@
+import "./policy-lines.js";
+
 const draft = () => document.querySelector("[data-policy-draft]");
 
 const removeAll = (selector) => document.querySelectorAll(selector).forEach((element) => element.remove());
@@ -6,6 +8,7 @@ function markChanged({ target }) {
   // The server puts a condition into words, so the words are outdated once the operator changes the condition.
   target.closest(".condition")?.querySelector("[data-condition-words]")?.replaceChildren("…");
   if (/^(timeout-|unit-|timeoutAction)/.test(target.name)) removeAll("[data-stage-times]");
+  if (target.closest("#stages")) removeAll("[data-approver-warnings]");
   if (!target.closest("[data-policy-draft]") || target.name === "try-name") return;
   if (target.name !== "name") removeAll(".trial-result, [data-offered-example]");
   if (target.closest("#try")) return;
@@ -30,7 +33,7 @@ function showSelectedParts() {
 showSelectedParts();
 addEventListener("change", ({ target }) => {
   showSelectedParts();
-  const needsFallback = target.name?.startsWith("source-") && target.value !== "people";
+  const needsFallback = target.name?.startsWith("source-") && !["people", "anyone"].includes(target.value);
   if (needsFallback) target.closest(".editor-item").querySelector("[data-fallback]").open = true;
 });
 

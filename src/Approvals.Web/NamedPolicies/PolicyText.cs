@@ -26,6 +26,10 @@ internal static class PolicyText
     public static Sentence Stage(Stage stage) => Sentence.Of(
         $"{Rules(stage)}{Options(stage)}{(stage.When is { } when ? " if " + ConditionText.Of(when) : "")}");
 
+    /// <summary>A field of the request form, without its name.</summary>
+    public static Sentence FormField(InputDefinition input) =>
+        Sentence.Plain(WithDetails(TypeOf(input) ?? "text", [input.Required ? "required" : null, .. ConstraintsOf(input)]));
+
     /// <summary>Who can request, in a few words.</summary>
     public static Sentence RequesterOutline(NamedPolicy policy)
     {
@@ -55,18 +59,18 @@ internal static class PolicyText
         policy.Terms().Listed().Concat((policy.Document.Requesters ?? []).Select(PrincipalOf).OfType<Principal>());
 
     /// <summary>Everything but the requesters, stages, highlights and examples, by topic. Empty topics are omitted.</summary>
-    public static IEnumerable<(string Topic, List<Sentence> Sentences)> Topics(NamedPolicy policy, ApprovalRequest terms)
+    public static IEnumerable<PolicyTopic> Topics(NamedPolicy policy, ApprovalRequest terms)
     {
-        (string Topic, List<Sentence> Sentences)[] topics =
+        PolicyTopic[] topics =
         [
-            ("Time to decide", [Sentence.Plain(Deadline(terms))]),
-            ("Escalation", [.. Escalation(terms)]),
-            ("Automatic decisions", [.. AutomaticDecisions(terms).Select(Sentence.Plain)]),
-            ("Conditions", [.. Conditions(policy).Select(Sentence.Plain)]),
-            ("Requests", [.. Requests(policy, terms).Select(Sentence.Plain)]),
-            ("Voting", [.. Voting(policy, terms).Select(Sentence.Plain)]),
-            ("After approval", [.. AfterApproval(policy, terms).Select(Sentence.Plain)]),
-            ("Notifications", [.. Notifications(policy, terms).Select(Sentence.Plain)]),
+            new("Time to decide", [Sentence.Plain(Deadline(terms))]),
+            new("Escalation", [.. Escalation(terms)]),
+            new("Automatic decisions", [.. AutomaticDecisions(terms).Select(Sentence.Plain)]),
+            new("Conditions", [.. Conditions(policy).Select(Sentence.Plain)]),
+            new("Requests", [.. Requests(policy, terms).Select(Sentence.Plain)], IsDetail: true),
+            new("Voting", [.. Voting(policy, terms).Select(Sentence.Plain)]),
+            new("After approval", [.. AfterApproval(policy, terms).Select(Sentence.Plain)], IsDetail: true),
+            new("Notifications", [.. Notifications(policy, terms).Select(Sentence.Plain)], IsDetail: true),
         ];
         return topics.Where(topic => topic.Sentences.Count > 0);
     }
@@ -208,21 +212,22 @@ internal static class PolicyText
     private static Sentence InputLines(IEnumerable<InputDefinition> inputs) =>
         Sentence.Plain(string.Join('\n', inputs.Select(input => input.Label is null ? Input(input) : $"{input.Name}: {Input(input)}")));
 
-    private static string Input(InputDefinition input) => WithDetails(
-        input.Label ?? input.Name,
-        input.Required ? "required" : null,
-        input.Type switch
-        {
-            InputType.Number => "a number",
-            InputType.Money => $"an amount in {input.Currency}",
-            InputType.Date => "a date",
-            InputType.Link => "a link",
-            InputType.Boolean => "yes or no",
-            InputType.Choice => All(input.Choices!, "or"),
-            _ => null,
-        },
-        input.Pattern is null ? null : $"must match {input.Pattern}",
-        input.Default is null ? null : $"default: {input.Default}");
+    private static string Input(InputDefinition input) =>
+        WithDetails(input.Label ?? input.Name, [input.Required ? "required" : null, TypeOf(input), .. ConstraintsOf(input)]);
+
+    private static string? TypeOf(InputDefinition input) => input.Type switch
+    {
+        InputType.Number => "a number",
+        InputType.Money => $"an amount in {input.Currency}",
+        InputType.Date => "a date",
+        InputType.Link => "a link",
+        InputType.Boolean => "yes or no",
+        InputType.Choice => All(input.Choices!, "or"),
+        _ => null,
+    };
+
+    private static string?[] ConstraintsOf(InputDefinition input) =>
+        [input.Pattern is null ? null : $"must match {input.Pattern}", input.Default is null ? null : $"default: {input.Default}"];
 
     private static string Highlighted(Highlight highlight) => WithDetails(NameOf(highlight), DetailsOf(highlight));
 

@@ -4,12 +4,13 @@ using Approvals.Http.Addresses;
 using Approvals.Web.Guards;
 using Approvals.Web.NamedPolicies;
 using Approvals.Web.Rendering;
+using Approvals.Web.Setup;
 
 namespace Approvals.Web.PolicyEditor;
 
 /// <summary>Reviews and saves a valid draft. If another operator has saved the policy in the meantime, it merges the two edits.</summary>
 internal sealed class DraftSaving(
-    NamedPolicyService policies, PolicyChanges changes, PolicyReplay replay, DraftNames names, EditorView view)
+    NamedPolicyService policies, PolicyChanges changes, PolicyReplay replay, DraftNames names, EditorView view, PolicyChoiceFinder choices)
 {
     private const int Conflict = StatusCodes.Status409Conflict;
 
@@ -21,12 +22,12 @@ internal sealed class DraftSaving(
             return await view.RejectAsync(context, model, [error]);
         }
 
-        if (RequesterChoice.FindError(model.Fields?.WhoCanRequest, draft.Document) is { } mismatch)
-            return await view.RejectAsync(context, model, [mismatch]);
+        if (model.Fields?.MissingAnswers(draft.Document).ToList() is { Count: > 0 } missing)
+            return await view.RejectAsync(context, model, missing);
 
         var caller = context.Person();
         var isSaving = form["action"] == "save";
-        var result = isSaving
+        var result = isSaving && !model.IsUnchanged(draft)
             ? await changes.SaveAsync(model.Name, draft.Document, caller, model.Version, context.RequestAborted)
             : await policies.PutAsync(model.Name, draft.Document, caller, [model.Version], isDryRun: true, context.RequestAborted);
         if (result.Errors is { } errors)
@@ -34,7 +35,7 @@ internal sealed class DraftSaving(
         if (result.Policy is null)
             return await ResolveConflictAsync(context, form, model, draft);
         if (isSaving)
-            return new SeeOther($"/policies/{model.Name}?saved=true");
+            return new SeeOther(await ChecklistPages.NextAfterSavingAsync(context) ?? $"/policies/{model.Name}?saved=true");
 
         var review = await ReviewAsync(context, result.Policy);
         return await view.RenderAsync(context, model with { Review = review });
@@ -78,7 +79,9 @@ internal sealed class DraftSaving(
         var aborted = context.RequestAborted;
         var warnings = (await names.WarningsAsync(draft, context.Person(), aborted)).Concat(await changes.WarningsAsync(draft, aborted));
         var summary = await Part.TryAsync(ReplaySummary.RunAsync(replay, draft, context.Person(), aborted));
-        var unbound = UnboundRequesters.After(await policies.CurrentAsync(), [draft]);
-        return new PolicyReview(draft, [.. warnings], summary) { Unbound = unbound };
+        var current = await policies.CurrentAsync();
+        var overlaps = await choices.WarningsAsync(current, draft, aborted);
+        var unbound = UnboundRequesters.After(current, [draft]);
+        return new PolicyReview(draft, [.. overlaps, .. warnings], summary) { Unbound = unbound };
     }
 }

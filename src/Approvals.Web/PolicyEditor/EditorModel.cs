@@ -48,20 +48,28 @@ public sealed record EditorModel(string Name, int Version, string Json, PolicyFi
     /// <inheritdoc cref="FormEdit.Focus"/>
     public string? Focus { get; init; }
 
+    /// <inheritdoc cref="FormEdit.Path"/>
+    public string? EditedPath { get; init; }
+
+    /// <summary>The fields that make the draft invalid, such as <c>stages[1].when</c>.</summary>
+    public IReadOnlyList<string> InvalidPaths { get; init; } = [];
+
     public string? Banner { get; init; }
 
     public IReadOnlyList<string> Errors { get; init; } = [];
 
     public string Address => Version == 0 ? EditorPages.NewAddress : $"/policies/{Name}/edit";
 
+    /// <summary>True if saving needs no new version, which would end allowances. Detaching a policy from its file is a change.</summary>
+    public bool IsUnchanged(NamedPolicy draft) =>
+        Current is { Source: null } && PolicyComparison.ChangedFields(Current.Document, draft.Document).Count == 0;
+
     /// <summary>Shows a document in the JSON view, or in the form if the form can show it.</summary>
     public EditorModel Showing(PolicyDocument document, bool asJson)
     {
         var fields = asJson ? null : PolicyFields.Of(document);
-        // A document cannot express that the operator has yet to list the requesters.
-        var awaitsRequesters = Template is not null || Fields is { WhoCanRequest: RequesterChoice.Listed, Requesters.Length: 0 };
-        if (awaitsRequesters && fields?.WhoCanRequest == RequesterChoice.Unlisted)
-            fields = fields with { WhoCanRequest = RequesterChoice.Listed };
+        if (fields is not null)
+            fields = WithOpenQuestions(fields);
         return this with
         {
             Json = fields is null ? PolicyJson.Write(document) : PolicyJson.WriteCompact(document),
@@ -76,5 +84,17 @@ public sealed record EditorModel(string Name, int Version, string Json, PolicyFi
         var document = PolicyJson.Read(context, Json, errors);
         document = document is null ? null : Fields?.ApplyTo(document, errors) ?? document;
         return errors.Count > 0 ? null : document;
+    }
+
+    /// <summary>A document cannot express that the operator has yet to list the requesters or approvers.</summary>
+    private PolicyFields WithOpenQuestions(PolicyFields fields)
+    {
+        var isNewForm = Version == 0 && Fields is null;
+        var awaitsRequesters = isNewForm || Fields is { WhoCanRequest: RequesterChoice.Listed, Requesters.Length: 0 };
+        if (awaitsRequesters && fields.WhoCanRequest == RequesterChoice.Unlisted)
+            fields = fields with { WhoCanRequest = RequesterChoice.Listed };
+        if (isNewForm || Fields?.Stages.Any(stage => stage.AwaitsApprovers) == true)
+            fields = fields with { Stages = [.. fields.Stages.Select(stage => stage.AskingForApprovers())] };
+        return fields;
     }
 }

@@ -1,4 +1,8 @@
+using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Requests;
+using Approvals.Facts.Summary;
+using Approvals.Web.Components;
+using Approvals.Web.NamedPolicies;
 
 namespace Approvals.Web.PolicyEditor;
 
@@ -26,6 +30,8 @@ public sealed record StageFields(string Name, IReadOnlyList<IReadOnlyList<RuleFi
     public bool HasOneRule => Sets is [[_]];
 
     public bool HasCondition => When is not null || Rules.Any(rule => rule.When is not null);
+
+    public bool AwaitsApprovers => Rules.Any(rule => rule.AwaitsApprovers);
 
     public bool AlwaysApplies => When is null && Rules.Any(rule => rule.When is null);
 
@@ -72,6 +78,24 @@ public sealed record StageFields(string Name, IReadOnlyList<IReadOnlyList<RuleFi
             .. Enumerable.Range(0, MaxRules).Select(rule => new RulePosition(index, set, rule))
                 .TakeWhile(at => form.ContainsKey(at.Field("approvers"))).Select(at => RuleFields.Read(form, at)),
         ];
+    }
+
+    /// <summary>Asks for the approvers of each rule that names nobody.</summary>
+    public StageFields AskingForApprovers()
+    {
+        return this with { Sets = [.. Sets.Select(rules => rules.Select(Asking).ToList())] };
+
+        static RuleFields Asking(RuleFields rule) => rule.Source == RuleFields.Anyone ? rule with { Source = RuleFields.People } : rule;
+    }
+
+    /// <returns>Null if the stage is incomplete or invalid.</returns>
+    public Sentence? Describe(IReadOnlyList<InputSpec> form)
+    {
+        var errors = new List<string>();
+        var spec = ToSpec(0, form, errors);
+        if (errors.Count > 0 || AwaitsApprovers)
+            return null;
+        return PolicyValidator.StageOf(spec) is { } stage ? PolicyText.Stage(stage) : null;
     }
 
     /// <summary>A rule's name in messages and for screen readers.</summary>
