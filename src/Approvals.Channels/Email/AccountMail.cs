@@ -30,10 +30,11 @@ internal sealed record AccountMail(string Subject, string Introduction, string A
         }
 
         var effect = invitation.RemovesPasskeys ? " Using the link removes your passkeys." : "";
+        var what = invitation.RemovesPasskeys ? "sign-in" : "password";
         var isOwn = invitation.IssuedBy == invitation.Name;
         return new AccountMail(
-            "Reset your Approvals password",
-            $"{(isOwn ? "Someone" : issuer)} requested a password reset for {name}.{effect}",
+            $"Reset your Approvals {what}",
+            $"{(isOwn ? "Someone" : issuer)} requested a {what} reset for {name}.{effect}",
             "Choose a new password",
             url,
             $"{(isOwn ? "The link works once and expires in one hour." : validity)} If you didn't expect this email, you can ignore it. "
