@@ -1,17 +1,16 @@
 using Approvals.Domain;
+using Approvals.Facts.Summary;
 
 namespace Approvals.Facts.Notices;
 
 /// <summary>Says how other runs of its concurrency group affect a request. The reader may not be allowed to see those runs.</summary>
 public static class OrderNotices
 {
-    public const string Superseded = "A newer request in this concurrency group has started";
-
     /// <param name="approval">A state with its <see cref="Approval.Group"/>.</param>
     public static IReadOnlyList<RequestNotice> Of(Approval approval)
     {
         if (approval.SupersededBy() is not null)
-            return [new RequestNotice(Superseded) { Detail = ", so this one can't start, even if it is approved." }];
+            return [new RequestNotice(RequestSummary.Superseded) { Detail = ", so this one can't start, even if it is approved." }];
         if (approval is not Approval.Pending || approval.RunningBeforeAt(approval.UpdatedAt) is not { } running)
             return [];
         var notice = new RequestNotice("A run in this concurrency group started")

@@ -1,6 +1,5 @@
 using Approvals.Domain;
 using Approvals.Domain.Holds;
-using Approvals.Facts.Notices;
 
 namespace Approvals.Facts.Summary;
 

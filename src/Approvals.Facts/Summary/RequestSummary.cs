@@ -2,7 +2,6 @@ using Approvals.Domain;
 using Approvals.Domain.Holds;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Silence;
-using Approvals.Facts.Notices;
 
 namespace Approvals.Facts.Summary;
 
@@ -12,6 +11,8 @@ namespace Approvals.Facts.Summary;
 /// </summary>
 public sealed class RequestSummary(Approval approval, DateTimeOffset now)
 {
+    internal const string Superseded = "A newer request in this concurrency group has started";
+
     public RequestState State => approval.EffectiveStatusAt(now) switch
     {
         _ when approval.AppliedAt() is not null => RequestState.Applied,
@@ -44,7 +45,7 @@ public sealed class RequestSummary(Approval approval, DateTimeOffset now)
     /// <summary>How another run of its concurrency group affects an approval. A pending request says so in its notices.</summary>
     public string? Order => State switch
     {
-        RequestState.Superseded when approval is Approval.Decided => $"{OrderNotices.Superseded}, so this one can't start.",
+        RequestState.Superseded when approval is Approval.Decided => $"{Superseded}, so this one can't start.",
         RequestState.Approved when approval.RunningBeforeAt(now) is not null => "Waiting for another run in this concurrency group to end.",
         _ => null,
     };

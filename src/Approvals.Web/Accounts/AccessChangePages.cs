@@ -2,6 +2,7 @@ using Approvals.Api.Accounts;
 using Approvals.Application.Accounts;
 using Approvals.Application.Commands;
 using Approvals.Application.Journal;
+using Approvals.Application.NamedPolicies;
 using Approvals.Application.People;
 using Approvals.Application.Protection;
 using Approvals.Application.Reading;

@@ -46,7 +46,7 @@ public sealed record KeyForm(string Key)
     /// <summary>The choices for <see cref="Days"/>.</summary>
     public static IReadOnlyList<(string Days, string Text)> Lifetimes { get; } = [("30", "30 days"), ("90", "90 days"), ("365", "1 year"), ("", "No expiration")];
 
-    public static KeyForm Empty => new(Guid.NewGuid().ToString("N")) { Roles = ["requester"], Days = "90" };
+    public static KeyForm Empty => new(Guid.NewGuid().ToString("N")) { Roles = ["requester"], Days = KeyDefaults.Days };
 
     public static KeyForm Read(IFormCollection form) =>
         new(form["key"].ToString())

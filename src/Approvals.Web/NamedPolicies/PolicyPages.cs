@@ -1,6 +1,5 @@
 using System.Globalization;
 using Approvals.Application.NamedPolicies;
-using Approvals.Application.Stranding;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 using Approvals.Web.Errors;

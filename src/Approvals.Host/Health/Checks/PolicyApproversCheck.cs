@@ -1,4 +1,4 @@
-using Approvals.Application.Stranding;
+using Approvals.Application.NamedPolicies;
 using Approvals.Host.Configuration;
 
 namespace Approvals.Host.Health.Checks;

@@ -1,6 +1,6 @@
 using Approvals.Common.Text;
 
-namespace Approvals.Facts.Notices;
+namespace Approvals.Facts;
 
 internal static class NoticeText
 {

@@ -1,9 +1,9 @@
-using Approvals.Application.NamedPolicies;
+using Approvals.Application.Stranding;
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 
-namespace Approvals.Application.Stranding;
+namespace Approvals.Application.NamedPolicies;
 
 /// <summary>
 /// Finds the policies that have a stage with too few voters. It checks no permissions, and throws
