@@ -65,6 +65,16 @@ public sealed class ClaimTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Preview_of_a_repeated_claim_warns_before_it_is_submitted()
+    {
+        var form = await rita.GetAsync("/approvals/new?from=" + await ApprovedClaimAsync());
+
+        var preview = await rita.SubmitAsync(form, "/approvals/new");
+
+        preview.VisibleText().ShouldMatch("(?s)The same request was already approved by ann.*Nothing has been sent yet");
+    }
+
+    [Fact]
     public async Task Another_amount_and_a_revoked_approval_are_not_duplicates()
     {
         var first = await ApprovedClaimAsync();
