@@ -309,7 +309,7 @@ public sealed class DeploymentTests(GitHubSite site) : DeploymentScenario(site)
         var run = GitHub.Run(repository, commit);
         (await GitHub.RequestAsync(Service, run, "auto"))!.Expect(202);
         await AnsweredAsync(run, "approved");
-        run.Comments.ShouldHaveSingleItem().ShouldStartWith("Approved (auto)\nhttps://");
+        run.Comments.ShouldHaveSingleItem().ShouldStartWith("Approved by an auto-approval rule\nhttps://");
     }
 
     [Fact]

@@ -30,7 +30,7 @@ public sealed partial class ApproveConformanceTests(ApprovePlaces places) : ICla
         ["Approvals.Api/OpenApi/Examples.cs"] = "an example of the API",
         ["Approvals.Api/OpenApi/ResponseExamples.cs"] = "an example of the API",
         ["Approvals.Api/OpenApi/OperationGroups.cs"] = "the name of an API operation",
-        ["Approvals.Web/PolicyEditor/EditorFields.razor"] = "the timeout action of a policy",
+        ["Approvals.Web/PolicyEditor/DeadlineEditor.razor"] = "the timeout action of a policy",
     };
 
     public static TheoryData<string> Places => [.. ApprovePlaces.All];
