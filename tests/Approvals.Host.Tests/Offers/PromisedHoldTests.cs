@@ -121,6 +121,15 @@ public sealed class PromisedHoldTests : IAsyncLifetime
         (await confirm()).ShouldContain("It has its approvals, but will be rejected on");
     }
 
+    [Fact]
+    public async Task Bulk_approval_during_a_freeze_does_not_wait_for_other_approvers()
+    {
+        await FreezeAsync();
+        var confirm = await OpenAsync(ApprovePlaces.Bulk, await places.CreateAsAsync(Job, new { title = "Pay", approvers = Approvers }));
+
+        (await confirm()).ShouldContain("<p>1 request is on hold.</p>");
+    }
+
     private async Task<string> FreezeAsync() =>
         (await places.CallAsync(Root, "/api/freezes", new { reason = "Outage" })).Expect(201).String("id");
 
