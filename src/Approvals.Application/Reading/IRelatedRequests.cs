@@ -5,7 +5,7 @@ namespace Approvals.Application.Reading;
 /// <summary>Finds the few requests that can matter to the approvers of another one. It checks no permissions.</summary>
 public interface IRelatedRequests
 {
-    /// <summary>How many requests of a workflow or requester are examined, so that a long history does not slow down a page.</summary>
+    /// <summary>How many requests of a workflow, policy or requester are examined, so that a long history slows no page.</summary>
     const int SearchDepth = 50;
 
     /// <summary>

@@ -39,7 +39,7 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     /// <param name="departed">The user who started the request, if they have been deactivated.</param>
     public IReadOnlyList<RequestNotice> List(Principal? departed, ShownNames names, CancellationToken cancellationToken)
     {
-        var repeated = AlreadyRan() ?? AlreadyApproved(names);
+        var repeated = AlreadyRan() ?? AlreadyApproved(names) ?? AlreadyWaiting();
         RequestNotice?[] notices =
             [Rejected(names, cancellationToken), Revoked(), repeated, Newer(), ChangedRun(), Departed(departed, names)];
         return [.. notices.OfType<RequestNotice>()];
@@ -125,6 +125,23 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
             Detail = NoticeText.Quotation(decision.Reason?.ToText(names)),
             Related = earlier.Id,
         };
+    }
+
+    /// <summary>Of two equal requests, the one that is behind has the notice, so that a bulk approval includes only the other.</summary>
+    private RequestNotice? AlreadyWaiting()
+    {
+        // A concurrency group cancels its older request.
+        if (approval.Request.Concurrency is not null)
+            return null;
+        var twin = Known.OfType<Approval.Pending>()
+            .Where(other => other.Ready is not null || other.CreatedAt <= approval.CreatedAt)
+            .Where(other => IsDuplicate(other) || (RunIdentity.HasCommand(approval.Request) && IsSameAction(other)))
+            .MaxBy(other => other.Ready is not null);
+        if (twin is null)
+            return null;
+
+        var state = twin.Ready is null ? "is already pending" : "already has its approvals";
+        return new RequestNotice($"A request with the same content {state}") { Related = mayRead(twin) ? twin.Id : null };
     }
 
     private string SubjectOfRun(Approval earlier)

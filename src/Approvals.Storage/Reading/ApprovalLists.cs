@@ -220,7 +220,7 @@ internal static class ApprovalLists
     }
 
     /// <summary>Uses the expression of the index <c>approval_requests_policy</c>, because a database finds the index only by it.</summary>
-    public static string HasPolicy(ListDialect dialect, string parameter) => dialect.Sql.Either(
+    public static string HasPolicy(SqlDialect dialect, string parameter) => dialect.Either(
         postgres: $$"""
         r.request LIKE '%"policy":{%'
           AND (replace(r.request, '\u0000', '\ufffd')::json -> 'policy' ->> 'name') COLLATE "C" = {{parameter}}
@@ -230,7 +230,7 @@ internal static class ApprovalLists
     private static void MatchPolicy(ListDialect dialect, SqlConditions conditions, string? policy)
     {
         if (policy is not null)
-            conditions.And(HasPolicy(dialect, "@policy"), "policy", policy);
+            conditions.And(HasPolicy(dialect.Sql, "@policy"), "policy", policy);
     }
 
     /// <summary>A user who creates a request is its initiator, although the request stores none.</summary>

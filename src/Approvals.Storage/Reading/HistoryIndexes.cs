@@ -91,7 +91,7 @@ internal sealed class HistoryIndexes
         if (filter.WorkflowId is not null)
             AddEqual("r.workflow_id = @value", filter.WorkflowId, "approval_requests_workflow_decided");
         if (filter.Policy is not null)
-            AddEqual(ApprovalLists.HasPolicy(dialect, "@value"), filter.Policy, "approval_requests_policy");
+            AddEqual(ApprovalLists.HasPolicy(dialect.Sql, "@value"), filter.Policy, "approval_requests_policy");
     }
 
     private void AddPeople()

@@ -24,6 +24,7 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
             jobId = request.JobId ?? "",
             hash = $"%{request.ContextHash}%",
             anyTitle = RunIdentity.HasCommand(request) || ManualRequests.HasAmount(request),
+            policy = request.Policy?.Name ?? "",
             previous = Guid.TryParse(request.Tags.GetValueOrDefault(RequestNotices.PreviousTag), out var named) ? named : approval.Id,
         };
         var found = await database.Lists.QueryAsync(sql, values, Read, cancellationToken);
@@ -72,6 +73,11 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
               ORDER BY id DESC LIMIT 2) waiting
             UNION SELECT id FROM ({approvedInJob} AND r.id > @Id ORDER BY r.id DESC LIMIT 2) released
             UNION SELECT id FROM ({approvedInJob} AND r.id < @Id ORDER BY r.id DESC LIMIT 1) earlier
+            UNION SELECT id FROM (
+              SELECT id FROM (
+                SELECT r.id, r.request FROM approval_requests r WHERE @anyTitle AND r.requester = @requester AND r.status = 'pending'
+                ORDER BY r.deadline DESC, r.id DESC {limit}) n
+              WHERE n.request LIKE @hash ORDER BY id LIMIT 2) duplicates
             UNION SELECT id FROM approval_requests WHERE id = @previous
             """;
         return $"""
@@ -81,7 +87,11 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
               UNION SELECT * FROM (SELECT {Columns} {InWorkflow} AND r.id < @Id ORDER BY r.id DESC {limit}) older
               UNION SELECT * FROM (
                 SELECT {Columns} FROM approval_requests r WHERE r.requester = @requester AND r.decided_at IS NOT NULL
-                ORDER BY r.decided_at DESC, r.id DESC {limit}) own)
+                ORDER BY r.decided_at DESC, r.id DESC {limit}) own
+              UNION SELECT * FROM (
+                SELECT {Columns} FROM approval_requests r
+                WHERE @policy <> '' AND {ApprovalLists.HasPolicy(dialect, "@policy")} AND r.decided_at IS NOT NULL
+                ORDER BY r.decided_at DESC, r.id DESC {limit}) governed WHERE requester = @requester)
             SELECT r.id, r.request, r.state, r.remarks, {CollectedDecisions.TimeSql}
             FROM approval_requests r WHERE r.id <> @Id AND r.id {dialect.InQuery(candidates)}
             """;

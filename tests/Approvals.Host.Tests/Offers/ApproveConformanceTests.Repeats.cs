@@ -31,6 +31,20 @@ public sealed partial class ApproveConformanceTests
     }
 
     [Fact]
+    public async Task Same_command_that_is_pending_or_on_hold_is_shown()
+    {
+        var context = SqlRun("UPDATE counters SET n = n + 1 WHERE id = 1;");
+        var body = new { title = "Twin", approvers = Ann, context, notBefore = TimeProvider.System.GetUtcNow().AddDays(1) };
+        var first = await places.CreateAsAsync(Job, body);
+        var second = await places.CreateAsAsync(Job, body);
+        await ShouldShowAsync(second, "A request with the same content is already pending.");
+
+        await places.VoteAsync(second, "approve", new { });
+
+        await ShouldShowAsync(first, "A request with the same content already has its approvals.");
+    }
+
+    [Fact]
     public async Task Start_without_a_result_is_shown()
     {
         var first = await AskAsync("started", SqlRun(OneRow));

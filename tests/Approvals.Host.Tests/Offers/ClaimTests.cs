@@ -5,8 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Offers;
 
 /// <summary>An expense claim, from its approval to a second submission.</summary>
-[Trait("Tier", "Exhaustive")]
-public sealed class ClaimTests : IAsyncLifetime
+public abstract class ClaimTests(string provider) : IAsyncLifetime
 {
     private const string Comment = "Only 59 EUR will be paid";
 
@@ -16,7 +15,7 @@ public sealed class ClaimTests : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        site = await LocalSite.StartAsync("sqlite");
+        site = await LocalSite.StartAsync(provider);
         rita = await site.JoinAsync("rita@example.com", ["requester"]);
         ann = await site.JoinAsync("ann@example.com");
         await PutPolicyAsync("user:ann@example.com");
@@ -75,6 +74,30 @@ public sealed class ClaimTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Second_of_two_pending_claims_is_left_out_of_a_bulk_approval()
+    {
+        var first = await ClaimAsync();
+        var second = await ClaimAsync();
+
+        var question = await LocalSite.SubmitAsync(
+            ann, "/approvals/batch", ("verdict", "approve"), ("ids", first + ":1"), ("ids", second + ":1"));
+
+        question.VisibleText().ShouldContain("A request with the same content is already pending.");
+        question.Text.ShouldNotContain($"type=\"hidden\" name=\"ids\" value=\"{second}:1\"");
+    }
+
+    [Fact]
+    public async Task Requests_outside_the_policy_do_not_hide_a_repeat()
+    {
+        await ApprovedClaimAsync();
+        var other = new { title = "Other", autoApprove = new { path = "", op = "exists" } };
+        for (var count = 0; count < Application.Reading.IRelatedRequests.SearchDepth; count++)
+            (await rita.CallAsync(HttpMethod.Post, "/api/approvals", other)).Json.GetProperty("status").GetString().ShouldBe("approved");
+
+        (await ann.TextAsync("/approvals/" + await ClaimAsync())).ShouldContain("The same request was already approved");
+    }
+
+    [Fact]
     public async Task Another_amount_and_a_revoked_approval_are_not_duplicates()
     {
         var first = await ApprovedClaimAsync();
@@ -122,3 +145,10 @@ public sealed class ClaimTests : IAsyncLifetime
         return id;
     }
 }
+
+[Trait("Tier", "Exhaustive")]
+public sealed class SqliteClaimTests() : ClaimTests("sqlite");
+
+[Trait("Tier", "Exhaustive")]
+[Trait("Gate", "None")]
+public sealed class PostgresClaimTests() : ClaimTests("postgres");
