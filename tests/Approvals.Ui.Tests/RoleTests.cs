@@ -168,7 +168,7 @@ public sealed class RoleTests : IAsyncLifetime
         await Expect(aldo.Page.Locator("tbody tr")).ToHaveCountAsync(1);
         (await aldo.ViolationsAsync("the history")).ShouldBeEmpty();
         await aldo.PressOnAsync(aldo.Page.GetByLabel("Actions for Pay the supplier"));
-        var receipt = await aldo.Page.RunAndWaitForDownloadAsync(() => aldo.PressOnAsync(aldo.Link("Download signed receipt")));
+        var receipt = await aldo.Page.RunAndWaitForDownloadAsync(() => aldo.PressOnAsync(aldo.Link("Download signed decision")));
         (await File.ReadAllTextAsync(await receipt.PathAsync())).Split('.').Length.ShouldBe(3);
 
         await aldo.GoAsync(aldo.Link("Audit"));
