@@ -150,7 +150,8 @@ public sealed class ReleaseFileTests(SqliteTestSite site) : IDisposable
         await page.Locator("#name").FillAsync("ann@example.com");
         await page.Locator("#password").FillAsync("walnut ferry lantern");
         await ClickAsync(page, "Create account");
-        await page.GetByRole(AriaRole.Link, new() { Name = "API key", Exact = true }).ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "API keys", Exact = true }).ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "New key", Exact = true }).ClickAsync();
         await page.Locator("input[name=name]").FillAsync("ci");
         await ClickAsync(page, "Create key");
         installation.Variables["APPROVALS_TOKEN"] = await page.Locator("#new-key").InnerTextAsync();
