@@ -24,6 +24,14 @@ internal sealed class ListIndexes(SqlDatabase database) : IRebuild
         // Only PostgreSQL has this index. Statistics by policy need it to read each request once.
         On("no_policy", $$"""({{Order}}) WHERE decided_at IS NOT NULL AND request NOT LIKE '%"policy":{%'"""),
         On("short_id", $"(({RequestSql.ShortId(SqlDialect.Postgres)}))"),
+        On("context", $"""
+            (({RequestSql.ContextKey(SqlDialect.Postgres, "request")}), status COLLATE "C", decided_at DESC)
+            WHERE {Unqualified(AutomaticSql.WasAsked)}
+            """),
+        On("files", $"""
+            (({RequestSql.CommandFilesKey(SqlDialect.Postgres, "request")}), status COLLATE "C", decided_at DESC)
+            WHERE {Unqualified(AutomaticSql.WasAsked)} AND {Unqualified(RequestSql.MayHaveCommandFiles)}
+            """),
     ];
 
     /// <summary>For a new database, in which the builds take no time.</summary>

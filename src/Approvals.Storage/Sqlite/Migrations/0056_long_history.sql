@@ -18,6 +18,13 @@ CREATE INDEX approval_requests_expiring ON approval_requests (decided_at DESC, i
 -- The end of the ID, which the CLI shows.
 CREATE INDEX approval_requests_short_id ON approval_requests (substr(id, -8));
 
+-- Earlier decisions on the same context or the same SQL, which approvers are told about.
+CREATE INDEX approval_requests_context ON approval_requests (substr(json_extract(request, '$.contextHash'), 8, 16), status, decided_at DESC)
+  WHERE decided_at IS NOT NULL AND NOT ((status = 'approved' AND cause IN ('auto', 'allowance')) AND decided_at = created_at);
+CREATE INDEX approval_requests_files ON approval_requests (length(json_extract(request, '$.context.commandFiles')), status, decided_at DESC)
+  WHERE decided_at IS NOT NULL AND NOT ((status = 'approved' AND cause IN ('auto', 'allowance')) AND decided_at = created_at)
+    AND request LIKE '%"commandFiles"%';
+
 -- How far each retention rule has erased, so that a restart does not examine the history again. Older versions ignore the table.
 CREATE TABLE retention_progress (
   name        TEXT NOT NULL PRIMARY KEY,
