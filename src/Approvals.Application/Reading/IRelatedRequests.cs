@@ -9,8 +9,8 @@ public interface IRelatedRequests
     const int SearchDepth = 50;
 
     /// <summary>
-    /// Returns recent rejections with the same title or context, the latest approval with the same title, the job's newer requests and
-    /// previous approval, and the request that <see cref="Facts.Notices.RequestNotices.PreviousTag"/> names.
+    /// Returns the latest decisions on the same context or SQL, recent ones with the same title, the job's newer requests and previous
+    /// approval, and the request that <see cref="Facts.Notices.RequestNotices.PreviousTag"/> names.
     /// </summary>
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
     Task<IReadOnlyList<Approval>> FindAsync(Approval approval, CancellationToken cancellationToken);

@@ -34,11 +34,13 @@ public static class RunIdentity
 
     public static bool HasCommand(ApprovalRequest request) => request.Context.Parse().Member("command").HasValue();
 
+    public static bool RunsSql(ApprovalRequest request) =>
+        CommandFilesReader.IsSql(request.Context.Parse().Member(CommandFilesReader.Member));
+
     /// <summary>True if the same command reads the same SQL, even if the checkout or the CI run differs.</summary>
     internal static bool HasSameSql(ApprovalRequest request, ApprovalRequest other)
     {
-        var files = request.Context.Parse().Member(CommandFilesReader.Member);
-        return CommandFilesReader.IsSql(files) && ActionOf(request).SequenceEqual(ActionOf(other), StringComparer.Ordinal);
+        return RunsSql(request) && ActionOf(request).SequenceEqual(ActionOf(other), StringComparer.Ordinal);
 
         static IEnumerable<string> ActionOf(ApprovalRequest request) => request.Context.Parse().Members()
             .Where(member => member.Name is not ("checkout" or "ci"))

@@ -23,6 +23,7 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
             workflowId = request.WorkflowId ?? "",
             jobId = request.JobId ?? "",
             hash = $"%{request.ContextHash}%",
+            content = SameContentSql.ContentOf(request),
             anyTitle = RunIdentity.HasCommand(request) || ManualRequests.HasAmount(request),
             policy = request.Policy?.Name ?? "",
             previous = Guid.TryParse(request.Tags.GetValueOrDefault(RequestNotices.PreviousTag), out var named) ? named : approval.Id,
@@ -78,6 +79,7 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
                 SELECT r.id, r.request FROM approval_requests r WHERE @anyTitle AND r.requester = @requester AND r.status = 'pending'
                 ORDER BY r.deadline DESC, r.id DESC {limit}) n
               WHERE n.request LIKE @hash ORDER BY id LIMIT 2) duplicates
+            UNION {SameContentSql.Candidates(dialect)}
             UNION SELECT id FROM approval_requests WHERE id = @previous
             """;
         return $"""

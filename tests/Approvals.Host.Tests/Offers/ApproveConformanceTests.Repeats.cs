@@ -26,6 +26,7 @@ public sealed partial class ApproveConformanceTests
     public async Task Same_SQL_is_recognized_at_another_commit()
     {
         await RunAsync(await AskAsync("moved", SqlRun(OneRow)), "failed");
+        await RunAsync(await AskAsync("moved", SqlRun(EveryRow)), "succeeded");
 
         await ShouldShowAsync(await AskAsync("moved", SqlRun(OneRow, "abcdef0")), "The same SQL already ran on", "and failed.");
     }

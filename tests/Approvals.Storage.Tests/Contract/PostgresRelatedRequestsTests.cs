@@ -1,0 +1,9 @@
+using Approvals.Storage.Tests.Support;
+
+namespace Approvals.Storage.Tests.Contract;
+
+[Trait("Tier", "Exhaustive")]
+public sealed class PostgresRelatedRequestsTests : RelatedRequestsContract
+{
+    protected override async Task<Database> NewDatabaseAsync() => await PostgresDatabaseOf.EmptyAsync();
+}
