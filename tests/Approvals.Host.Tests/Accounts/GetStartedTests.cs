@@ -109,6 +109,7 @@ public sealed class GetStartedTests : IAsyncLifetime
         var checklist = await ann.GetAsync("/setup");
 
         CodeOf(checklist, "first-request").ShouldContain("APPROVALS_TOKEN=YOUR_KEY");
+        CodeOf(checklist, "pipeline-command").ShouldContain(" --concurrency ");
         checklist.Text.ShouldNotContain(key);
         checklist.Text.ShouldContain("Create another key");
     }
