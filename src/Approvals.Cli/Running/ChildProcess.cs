@@ -11,8 +11,21 @@ internal sealed class ChildProcess(ProcessStartInfo start, byte[]? input) : IDis
     private readonly Channel<PosixSignal> received = Channel.CreateUnbounded<PosixSignal>();
     private readonly GroupSignalDetector detector = new();
 
+    private Descendants? descendants;
+    private volatile bool isSignalled;
+
+    /// <summary>The last signal that only the command's own process has received.</summary>
+    private int? forwarded;
+
+    /// <summary>If true, a command that a signal stops has not ended until the processes that it started have.</summary>
+    public bool StopsDescendants { get; init; }
+
     /// <summary>Takes a signal that the CLI has received.</summary>
-    public void Receive(PosixSignal signal) => received.Writer.TryWrite(signal);
+    public void Receive(PosixSignal signal)
+    {
+        isSignalled = true;
+        received.Writer.TryWrite(signal);
+    }
 
     /// <returns>The exit code, or 128 + N if signal N terminated the command.</returns>
     /// <exception cref="System.ComponentModel.Win32Exception">The command cannot be started.</exception>
@@ -24,10 +37,20 @@ internal sealed class ChildProcess(ProcessStartInfo start, byte[]? input) : IDis
         if (input is not null)
             _ = WriteInputAsync(process, input);
         using var exited = new CancellationTokenSource();
+        descendants = StopsDescendants ? new Descendants(process) : null;
+        var watching = descendants?.WatchAsync(exited.Token) ?? Task.CompletedTask;
         var forwarding = ForwardAsync(process, exited.Token);
         await process.WaitForExitAsync(CancellationToken.None);
         await exited.CancelAsync();
-        await forwarding.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Task.WhenAll(forwarding, watching).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (descendants is not null && process.ExitCode != 0)
+        {
+            // A signal to the process group can reach the command first.
+            await Task.Delay(Signals.SettlingTime, CancellationToken.None);
+            if (isSignalled)
+                await descendants.StopAsync(forwarded);
+        }
+
         return process.ExitCode;
     }
 
@@ -48,7 +71,7 @@ internal sealed class ChildProcess(ProcessStartInfo start, byte[]? input) : IDis
         }
     }
 
-    private static void Forward(Process process, PosixSignal signal, int? sentToGroup)
+    private void Forward(Process process, PosixSignal signal, int? sentToGroup)
     {
         if (process.HasExited)
             return;
@@ -56,13 +79,16 @@ internal sealed class ChildProcess(ProcessStartInfo start, byte[]? input) : IDis
         {
             // Every process of a console gets Ctrl-C, and Windows has no other signals to send.
             if (signal != PosixSignal.SIGINT)
-                process.Kill();
+                process.Kill(StopsDescendants);
             return;
         }
 
         var number = Signals.NumberOf(signal);
-        if (number != sentToGroup || !Signals.IsInOwnGroup(process.Id))
-            Signals.Send(process.Id, number);
+        descendants?.Refresh();
+        if (number == sentToGroup && Signals.IsInOwnGroup(process.Id))
+            return;
+        forwarded = number;
+        Signals.Send(process.Id, number);
     }
 
     private static async Task WriteInputAsync(Process process, byte[] input)

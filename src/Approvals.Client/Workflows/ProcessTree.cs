@@ -19,7 +19,19 @@ internal static partial class ProcessTree
     /// <param name="signal">Null if the processes have already received a signal.</param>
     public static async Task StopAsync(Process root, int? signal)
     {
-        var tree = OperatingSystem.IsWindows() || root.HasExited ? [] : WithDescendants([root.Id], ReadParents());
+        await StopAsync(Of(root), signal).ConfigureAwait(false);
+        root.Kill(entireProcessTree: true);
+    }
+
+    /// <summary>The IDs of a running process and its descendants. The list is empty on Windows.</summary>
+    public static List<int> Of(Process root) =>
+        OperatingSystem.IsWindows() || root.HasExited ? [] : WithDescendants([root.Id], ReadParents());
+
+    /// <summary>Stops those of the processes that still run, with their descendants.</summary>
+    /// <param name="signal">Null if the processes have already received a signal.</param>
+    public static async Task StopAsync(List<int> processes, int? signal)
+    {
+        var tree = processes.Count == 0 ? [] : WithDescendants(processes, ReadParents());
         foreach (var id in signal is null ? [] : tree)
             _ = SendSignal(id, signal!.Value);
         var startedAt = TimeProvider.System.GetTimestamp();
@@ -31,7 +43,6 @@ internal static partial class ProcessTree
 
         foreach (var id in tree)
             _ = SendSignal(id, KillSignal);
-        root.Kill(entireProcessTree: true);
     }
 
     private static List<int> WithDescendants(List<int> roots, Dictionary<int, int> parents)

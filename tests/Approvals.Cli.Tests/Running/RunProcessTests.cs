@@ -148,6 +148,23 @@ public sealed class RunProcessTests(RealService service) : IClassFixture<RealSer
     }
 
     [Fact]
+    public async Task Stopped_script_holds_its_group_until_its_tool_has_exited()
+    {
+        folder.Write("listen", Listener, isExecutable: true);
+        using var shell = Start($"exec {Ask} --concurrency stopped -- sh -c './listen SIGHUP & echo \"tool $!.\" >&2; wait'");
+        var id = await ApproveAsync(shell);
+        await shell.SaysAsync("ready");
+
+        shell.Send("TERM");
+        await shell.SaysAsync("got SIGTERM");
+
+        (await ann.GetAsync(id))["result"].ShouldBeNull();
+        await Shell.RunAsync($"kill -HUP {shell.Error.Split("tool ")[^1].Split('.')[0]}");
+        (await shell.EndAsync()).Exit.ShouldBe(143);
+        ((int?)(await ann.GetAsync(id))["result"]!["exitCode"]).ShouldBe(143);
+    }
+
+    [Fact]
     public async Task Command_in_a_terminal_reads_the_keyboard_and_gets_each_interrupt_once()
     {
         folder.Write("listen", Listener, isExecutable: true);
