@@ -18,6 +18,9 @@ namespace Approvals.Cli.Running;
 /// <param name="givenKey">The user's idempotency key; null if there is none.</param>
 internal sealed class RunRequest(Session session, ApprovalsClient client, ServiceApi api, string? givenKey)
 {
+    /// <summary>How the request differs from the one that has its key.</summary>
+    private string? conflict;
+
     public string Key { get; } = givenKey ?? Guid.NewGuid().ToString("N");
 
     public TimeSpan? Limit { get; init; }
@@ -34,7 +37,7 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
     public async Task<(Approval Approval, int Code, string? Refusal)> AskAsync(
         CreateApproval request, Dictionary<string, string> digests, CancellationToken cancellationToken)
     {
-        var created = await RequestCreation.CreateAsync(session, request, CreateAsync, Key, mayWithdraw: true, cancellationToken);
+        var created = await CreateOrResumeAsync(request, cancellationToken);
         if (CiFacts.IsInCi(session.Environment) && !NamesPerson(created))
             session.Terminal.Tell(RunStarters.NobodyExcluded);
         if (created.CollectedAt is not null)
@@ -75,7 +78,19 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
     private static bool NamesPerson(Approval approval) =>
         approval.Starters is not null || approval.Initiator is not null || approval.Requester.StartsWith("user:", StringComparison.Ordinal);
 
-    /// <summary>A key never resumes a request with other starters, because this run's starters could vote on it.</summary>
+    private async Task<Approval> CreateOrResumeAsync(CreateApproval request, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await RequestCreation.CreateAsync(session, request, CreateAsync, Key, mayWithdraw: true, cancellationToken);
+        }
+        catch (ApprovalsException reused) when (reused.Code == ErrorCodes.IdempotencyKeyReused)
+        {
+            throw new InvalidOperationException(conflict, reused);
+        }
+    }
+
+    /// <summary>A key resumes no pending request with other initiators, because this run's initiators could vote on it.</summary>
     private async Task<Approval> CreateAsync(CreateApproval request, string next, CancellationToken cancellationToken)
     {
         try
@@ -98,7 +113,11 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
             if (earlier is { EffectiveStatus: not null } && (IsFromEarlierVersion(earlier, request) || NamesFewerFiles(earlier, request)))
                 return await WithdrawAsync(earlier, cancellationToken);
             var page = earlier is null ? null : session.PageOf(earlier.Id);
-            throw new InvalidOperationException(KeyConflict.Describe(earlier, request, page), reused);
+            conflict = KeyConflict.Describe(earlier, request, page);
+            // A waiting job would already have run this command, so anyone's job may. RunStarters retries with the first job's names.
+            if (earlier?.EffectiveStatus == EffectiveStatus.Approved && RunnerChange.IsAllowedBy(earlier.Context))
+                throw;
+            throw new InvalidOperationException(conflict, reused);
         }
     }
 

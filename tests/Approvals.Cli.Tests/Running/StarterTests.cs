@@ -121,6 +121,29 @@ public sealed class StarterTests(RealService service) : IClassFixture<RealServic
     }
 
     [Fact]
+    public async Task Another_user_can_start_the_later_job_of_the_same_command_once_it_is_approved()
+    {
+        const string Checkout = "git init -q shop; cd shop; git -c user.name=a -c user.email=a@example.com commit -q --allow-empty -m a";
+        var token = await KeyAsync(scripts);
+        var run = $"{Ask} --idempotency-key {Guid.NewGuid()} --wait-for 1s -- echo";
+        var first = await scripts.RunAsync($"{Checkout}; {run} deployed", [.. VariablesOf("GitHub"), token]);
+        first.Exit.ShouldBe(13, first.Error);
+        (await PlayAsync("deployed")).ShouldBe((1, ""));
+
+        await scripts.Ann.ApproveAsync(Approver.IdIn(first.Error)!);
+
+        (await PlayAsync("other")).ShouldBe((1, ""));
+        (await PlayAsync("deployed")).ShouldBe((0, "deployed\n"));
+        (await PlayAsync("deployed")).ShouldBe((14, ""));
+
+        async Task<(int Exit, string Output)> PlayAsync(string word)
+        {
+            var job = await scripts.RunAsync($"cd shop; {run} {word}", [.. VariablesOf("GitHub re-run by another user"), token]);
+            return (job.Exit, job.Output);
+        }
+    }
+
+    [Fact]
     public async Task Key_of_version_0_4_resumes_a_request_and_makes_a_run_ask_again()
     {
         var released = Path.Combine(Path.GetDirectoryName(ReleasedServer.Of("0.4.0"))!, "cli");
