@@ -9,7 +9,7 @@ namespace Approvals.Domain.NamedPolicies;
 /// <param name="Remedy">The error for the <c>initiator</c> field.</param>
 public sealed record InitiatorRequirement(string Message, string Remedy)
 {
-    private const string AddLogin = "An operator can add the starter's login to their person on the People page.";
+    private const string AddLogin = "An operator can add the initiator's login to their person on the People page.";
 
     /// <param name="acceptsAnyName">See <see cref="NamedPolicy.AcceptsAnyInitiator"/>.</param>
     /// <returns>Null if the request satisfies the requirement.</returns>
