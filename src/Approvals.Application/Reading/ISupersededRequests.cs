@@ -15,4 +15,12 @@ public interface ISupersededRequests
     /// <param name="approval">A new approval with a concurrency.</param>
     /// <exception cref="Journal.JournalUnavailableException">The database did not answer.</exception>
     Task<IReadOnlyList<SupersededRequest>> FindAsync(Approval approval, CancellationToken cancellationToken);
+
+    /// <summary>Finds a newer request that has started in the approval's group, or else its requester's pending or approved one.</summary>
+    /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
+    Task<Guid?> FindNewerAsync(Approval approval, CancellationToken cancellationToken);
+
+    /// <summary>The latest creation time of any request, if the database's clock has been set back behind it; otherwise null.</summary>
+    /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
+    Task<DateTimeOffset?> FindFutureCreationAsync(CancellationToken cancellationToken);
 }

@@ -92,6 +92,13 @@ public sealed record ApprovalRequest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool SharesConcurrency { get; init; }
 
+    /// <summary>
+    /// A Unix time in milliseconds that orders the request after all earlier ones. Null unless the request has a concurrency, and the
+    /// database's clock had been set back behind the creation of another request.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public long? OrderTimeMs { get; init; }
+
     /// <summary>How long an approval is valid, in milliseconds from the decision; null for no limit.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public long? ValidForMs { get; init; }

@@ -1,9 +1,18 @@
+using System.Text.Json.Serialization;
+
 namespace Approvals.Domain.Starting;
 
 /// <summary>A request that a run has started in a <see cref="StartGroup"/>.</summary>
-/// <param name="CreatedAt">When the request was created, which is its place in the order.</param>
+/// <param name="CreatedAt">When the request was created.</param>
 /// <param name="Run">Identifies the run. See <see cref="ApprovalCommand.Start.Run"/>.</param>
-public sealed record GroupStart(Guid Id, DateTimeOffset CreatedAt, string Run)
+/// <param name="OrderTimeMs">See <see cref="Requests.ApprovalRequest.OrderTimeMs"/>.</param>
+public sealed record GroupStart(Guid Id, DateTimeOffset CreatedAt, string Run, long? OrderTimeMs = null)
 {
-    internal bool IsNewerThan(Guid id, DateTimeOffset createdAt) => (CreatedAt, Id).CompareTo((createdAt, id)) > 0;
+    /// <summary>The request's place in the order. Requests with the same place are ordered by their creation.</summary>
+    [JsonIgnore]
+    public DateTimeOffset OrderTime => OrderTimeMs is { } time ? DateTimeOffset.FromUnixTimeMilliseconds(time) : CreatedAt;
+
+    internal static GroupStart Of(Approval approval, string run) => new(approval.Id, approval.CreatedAt, run, approval.Request.OrderTimeMs);
+
+    internal bool IsNewerThan(GroupStart other) => (OrderTime, CreatedAt, Id).CompareTo((other.OrderTime, other.CreatedAt, other.Id)) > 0;
 }

@@ -18,7 +18,7 @@ public static class OrderRules
         if (!GroupKey.MayApplyTo(approval))
             return;
         var group = approval.Group ?? throw new InvalidOperationException("This command cannot be decided without the request's group.");
-        group = group.WithStart(new GroupStart(approval.Id, approval.CreatedAt, run));
+        group = group.WithStart(GroupStart.Of(approval, run));
         if (holds)
             group = group.WithHold(new RunInProgress(approval.Id, run, context.Now, HadResult: approval.Result is not null));
         context.ChangeGroup(group);

@@ -27,7 +27,7 @@ public sealed record StartGroup(string Key)
     public Guid? SuccessorOf(Approval approval, string? run)
     {
         var other = Newest?.Run == run ? NewestOfOtherRun : Newest;
-        return other?.IsNewerThan(approval.Id, approval.CreatedAt) == true ? other.Id : null;
+        return other?.IsNewerThan(GroupStart.Of(approval, run ?? "")) == true ? other.Id : null;
     }
 
     /// <summary>The request with which another run holds the group; null if there is none.</summary>
@@ -47,7 +47,7 @@ public sealed record StartGroup(string Key)
     /// <param name="start">A request without a <see cref="SuccessorOf">successor</see>.</param>
     internal StartGroup WithStart(GroupStart start)
     {
-        if (Newest?.IsNewerThan(start.Id, start.CreatedAt) == true)
+        if (Newest?.IsNewerThan(start) == true)
             return this;
         return this with { Newest = start, NewestOfOtherRun = Newest?.Run == start.Run ? NewestOfOtherRun : Newest };
     }

@@ -29,7 +29,7 @@ internal sealed class PostgresBatchStatements
         statement.Rows<StartGroup>("order_", pending => pending.Entry.Group is { } group ? [group] : [])
             .With("key", Text, (_, group) => group.Key)
             .With("revision", Bigint, (_, group) => group.Revision)
-            .With("newest_at", TimestampTz, (_, group) => group.Newest?.CreatedAt.UtcDateTime)
+            .With("newest_at", TimestampTz, (_, group) => group.Newest?.OrderTime.UtcDateTime)
             .With("is_held", NpgsqlTypes.NpgsqlDbType.Boolean, (_, group) => group.IsHeld)
             .With("state", Text, (_, group) => StartGroups.StateOf(group));
         // All inbox rows of a decided approval change in the same way, so they are not listed one by one.

@@ -121,7 +121,7 @@ internal sealed class SqliteBatchWriter(SqliteDatabase database, TimeProvider ti
 
     private static void WriteGroup(SqliteSession session, StartGroup group) => session.Execute(
         "INSERT OR REPLACE INTO start_groups (key, revision, newest_at, is_held, state) VALUES ($1, $2, $3, $4, $5)",
-        group.Key, group.Revision + 1, group.Newest?.CreatedAt, group.IsHeld, StartGroups.StateOf(group));
+        group.Key, group.Revision + 1, group.Newest?.OrderTime, group.IsHeld, StartGroups.StateOf(group));
 
     /// <returns>Whether the entry was accepted; null if the request has to be judged again.</returns>
     private static bool? Take(SqliteSession session, PendingEntry pending, DateTimeOffset now)

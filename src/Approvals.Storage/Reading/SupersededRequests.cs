@@ -1,49 +1,96 @@
 using Approvals.Application.Reading;
 using Approvals.Domain;
+using Approvals.Domain.Starting;
+using Approvals.Storage.Starting;
 
 namespace Approvals.Storage.Reading;
 
 internal sealed class SupersededRequests(SqlDatabase database) : ISupersededRequests
 {
-    private readonly string sql = Sql(database.Dialect);
+    /// <summary>Creation times come from an estimate of the database's clock.</summary>
+    private static readonly TimeSpan ClockTolerance = TimeSpan.FromSeconds(1);
 
-    public Task<IReadOnlyList<SupersededRequest>> FindAsync(Approval approval, CancellationToken cancellationToken) => database.Background.QueryAsync(
-        sql,
-        new
-        {
-            approval.Id,
-            approval.CreatedAt,
-            requester = approval.Request.Requester.Text,
-            concurrency = approval.Request.Concurrency,
-            workflowId = approval.Request.WorkflowId ?? "",
-            policy = approval.Request.Policy?.Name ?? "",
-        },
-        row => new SupersededRequest(row.GetGuid(0), row.GetGuid(1)), cancellationToken);
+    public Task<IReadOnlyList<SupersededRequest>> FindAsync(Approval approval, CancellationToken cancellationToken) =>
+        database.Background.QueryAsync(
+            Sql(database.Dialect, approval.Request.OrderTimeMs is not null), ValuesOf(approval),
+            row => new SupersededRequest(row.GetGuid(0), row.GetGuid(1)), cancellationToken);
 
-    /// <summary>The concurrency is written as in the index <c>approval_requests_concurrency</c>, because a database finds an index only by the same expression.</summary>
-    internal static string Sql(SqlDialect dialect)
+    public async Task<Guid?> FindNewerAsync(Approval approval, CancellationToken cancellationToken)
     {
-        var same = dialect.Either(
-            """
-            r.requester = @requester AND r.request LIKE '%"concurrency":%' AND (replace(r.request, '\u0000', '\ufffd')::json ->> 'concurrency') COLLATE "C" = @concurrency
-              AND coalesce(r.workflow_id, '') = @workflowId AND coalesce(replace(r.request, '\u0000', '\ufffd')::json #>> '{policy,name}', '') = @policy
+        var group = await database.Requests.QuerySingleOrDefaultAsync(
+            $"{StartGroups.Select} WHERE key = @key", new { key = GroupKey.Of(approval.Request) }, StartGroups.Read, cancellationToken);
+        if (group?.SuccessorOf(approval, (approval as Approval.Decided)?.CollectedBy) is { } started)
+            return started;
+
+        var (other, own) = Places(database.Dialect, approval.Request.OrderTimeMs is not null);
+        return await database.Requests.QuerySingleOrDefaultAsync(
+            $"""
+            SELECT r.id FROM approval_requests r
+            WHERE {InSameGroup(database.Dialect)} AND {Status(database.Dialect)} IN ('pending', 'approved') AND {other} > {own}
+            ORDER BY r.created_at DESC, r.id DESC LIMIT 1
             """,
-            """
-            r.requester = @requester AND json_extract(r.request, '$.concurrency') IS NOT NULL AND json_extract(r.request, '$.concurrency') = @concurrency
-              AND coalesce(r.workflow_id, '') = @workflowId AND coalesce(json_extract(r.request, '$.policy.name'), '') = @policy
-            """);
-        var status = dialect.Either("r.status COLLATE \"C\"", "r.status");
+            ValuesOf(approval), row => (Guid?)row.GetGuid(0), cancellationToken);
+    }
+
+    public Task<DateTimeOffset?> FindFutureCreationAsync(CancellationToken cancellationToken) =>
+        database.Requests.QuerySingleOrDefaultAsync(
+            "SELECT (SELECT max(created_at) FROM approval_requests), clock_timestamp()", null,
+            row => row.TimeOrNull(0) > row.Time(1) + ClockTolerance ? row.TimeOrNull(0) : null, cancellationToken);
+
+    internal static string Sql(SqlDialect dialect, bool hasOrderTime = false)
+    {
+        var (other, own) = Places(dialect, hasOrderTime);
+        var same = InSameGroup(dialect);
+        var status = Status(dialect);
         return $"""
             SELECT id, newer FROM (
               SELECT r.id, @Id AS newer FROM approval_requests r
-              WHERE {same} AND {status} = 'pending' AND (r.created_at, r.id) < (@CreatedAt, @Id)
+              WHERE {same} AND {status} = 'pending' AND {other} < {own}
               ORDER BY r.created_at, r.id LIMIT {ISupersededRequests.Limit}) older
             UNION ALL
             SELECT id, newer FROM (
               SELECT @Id AS id, r.id AS newer FROM approval_requests r
-              WHERE {same} AND {status} IN ('pending', 'approved', 'rejected', 'cancelled') AND (r.created_at, r.id) > (@CreatedAt, @Id)
+              WHERE {same} AND {status} IN ('pending', 'approved', 'rejected', 'cancelled') AND {other} > {own}
                 AND NOT (r.status = 'rejected' AND r.cause = 'auto')
               ORDER BY r.created_at DESC, r.id DESC LIMIT 1) newest
             """;
     }
+
+    /// <summary>The places of the row and of the approval, as in <see cref="GroupStart"/>. Only creation times have an index.</summary>
+    private static (string Other, string Own) Places(SqlDialect dialect, bool hasOrderTime)
+    {
+        if (!hasOrderTime)
+            return ("(r.created_at, r.id)", "(@CreatedAt, @Id)");
+        var time = dialect.Either(
+            @"coalesce((replace(r.request, '\u0000', '\ufffd')::json ->> 'orderTimeMs')::bigint, extract(epoch FROM r.created_at) * 1000)",
+            "coalesce(json_extract(r.request, '$.orderTimeMs'), r.created_at)");
+        return ($"({time}, r.created_at, r.id)", "(@orderTimeMs, @CreatedAt, @Id)");
+    }
+
+    /// <summary>Repeats the expression of the index <c>approval_requests_concurrency</c>, so that the database uses it.</summary>
+    private static string InSameGroup(SqlDialect dialect) => dialect.Either(
+        """
+        r.requester = @requester AND r.request LIKE '%"concurrency":%'
+          AND (replace(r.request, '\u0000', '\ufffd')::json ->> 'concurrency') COLLATE "C" = @concurrency
+          AND coalesce(r.workflow_id, '') = @workflowId
+          AND coalesce(replace(r.request, '\u0000', '\ufffd')::json #>> '{policy,name}', '') = @policy
+        """,
+        """
+        r.requester = @requester AND json_extract(r.request, '$.concurrency') IS NOT NULL
+          AND json_extract(r.request, '$.concurrency') = @concurrency
+          AND coalesce(r.workflow_id, '') = @workflowId AND coalesce(json_extract(r.request, '$.policy.name'), '') = @policy
+        """);
+
+    private static string Status(SqlDialect dialect) => dialect.Either("r.status COLLATE \"C\"", "r.status");
+
+    private static object ValuesOf(Approval approval) => new
+    {
+        approval.Id,
+        approval.CreatedAt,
+        orderTimeMs = approval.Request.OrderTimeMs ?? 0,
+        requester = approval.Request.Requester.Text,
+        concurrency = approval.Request.Concurrency,
+        workflowId = approval.Request.WorkflowId ?? "",
+        policy = approval.Request.Policy?.Name ?? "",
+    };
 }

@@ -9,6 +9,8 @@ namespace Approvals.Storage.Starting;
 /// <summary>Reads the table <c>start_groups</c>. Only commits of the journal write it.</summary>
 internal sealed class StartGroups(SqlDatabase database) : IStartGroups
 {
+    public const string Select = "SELECT key, revision, state FROM start_groups";
+
     public async Task<StartGroup?> FindAsync(Approval approval, CancellationToken cancellationToken)
     {
         if (!GroupKey.MayApplyTo(approval))
@@ -41,7 +43,7 @@ internal sealed class StartGroups(SqlDatabase database) : IStartGroups
             .ToList();
 
         Task<IReadOnlyList<StartGroup>> QueryAsync(string condition, object? values) => connection.QueryAsync(
-            $"SELECT key, revision, state FROM start_groups WHERE {condition}", values, Read, cancellationToken);
+            $"{Select} WHERE {condition}", values, Read, cancellationToken);
     }
 
     private static Approval WithGroup(Approval approval, string? key, Dictionary<string, StartGroup> groups)
@@ -64,7 +66,7 @@ internal sealed class StartGroups(SqlDatabase database) : IStartGroups
             .ToDictionary(group => group.Key, StringComparer.Ordinal);
     }
 
-    private static StartGroup Read(DbDataReader row)
+    public static StartGroup Read(DbDataReader row)
     {
         var state = row.TextOrNull(2) is { } json ? JsonSerializer.Deserialize(json, DomainJson.Compact.StartGroup) : null;
         return (state ?? new StartGroup(row.GetString(0))) with { Revision = row.GetInt64(1) };

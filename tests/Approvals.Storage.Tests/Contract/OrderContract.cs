@@ -1,5 +1,6 @@
 using Approvals.Application.Holds;
 using Approvals.Application.Journal;
+using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Reporting;
 using Approvals.Testing;
@@ -101,6 +102,33 @@ public abstract class OrderContract : CommandContract
         (await RunAsync(id, StartOf("a"))).Group.ShouldBeNull();
 
         (await Database.QueryAsync("SELECT key FROM start_groups")).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Requests_after_a_clock_correction_replace_those_before_it_and_keep_their_own_order()
+    {
+        var requests = Services.GetRequiredService<ISupersededRequests>();
+        var now = await NowAsync();
+        (await requests.FindFutureCreationAsync(default)).ShouldBeNull();
+        var ahead = await CreateAsync(now.AddHours(2), orderTimeMs: null);
+        (await requests.FindFutureCreationAsync(default)).ShouldBe(ahead.CreatedAt);
+
+        var place = ahead.CreatedAt.ToUnixTimeMilliseconds() + 1;
+        var first = await CreateAsync(now.AddSeconds(-1), place);
+        var second = await CreateAsync(now, place);
+
+        (await requests.FindAsync(first, default)).ShouldBe([new(ahead.Id, first.Id), new(first.Id, second.Id)], ignoreOrder: true);
+        (await requests.FindAsync(second, default)).ShouldBe([new(ahead.Id, second.Id), new(first.Id, second.Id)], ignoreOrder: true);
+        (await requests.FindNewerAsync(first, default)).ShouldBe(second.Id);
+        (await requests.FindNewerAsync(second, default)).ShouldBeNull();
+
+        async Task<Approval> CreateAsync(DateTimeOffset at, long? orderTimeMs)
+        {
+            var steps = new Reading.ApprovalSteps(Guid.CreateVersion7());
+            steps.Then(Some.Create(Some.Request(min: 1) with { Concurrency = "production", OrderTimeMs = orderTimeMs }), at);
+            (await AppendAsync(steps.Entries.Single())).ShouldBeTrue();
+            return steps.Now!;
+        }
     }
 
     private static ApprovalCommand.Start StartOf(string run) => new(Some.Requester, run) { ReportsResult = true };
