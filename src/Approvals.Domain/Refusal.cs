@@ -68,6 +68,11 @@ public sealed record Refusal(RefusalCode Code, string Detail, IReadOnlyDictionar
     internal static Refusal Superseded(Guid newer) => new(
         RefusalCode.Superseded, $"A newer request in the same concurrency group has started: {newer}. This one can no longer start.");
 
+    /// <summary>For a run that asks again after a newer run has asked.</summary>
+    public static Refusal SupersededRun(Guid newer) => new(
+        RefusalCode.Superseded,
+        $"This run cannot ask again, because its concurrency group has a newer request: {newer}. To replace that one, start a new run.");
+
     /// <summary>Names only the ID of the other request, because the caller may not be allowed to read it.</summary>
     internal static Refusal InProgress(Guid waiting, Guid running)
     {

@@ -40,6 +40,7 @@ public sealed class HttpCommands(ApprovalCommandService approvals, CreateApprova
         {
             Key = request.Key,
             UntilCollected = request.UntilCollected,
+            Continues = request.Continues,
             Quota = quota,
             Agent = identity?.Agent,
             ApiKeyId = identity?.KeyId,

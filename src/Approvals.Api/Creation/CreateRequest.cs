@@ -9,6 +9,9 @@ namespace Approvals.Api.Creation;
 /// <param name="UntilCollected">Whether <paramref name="Key"/>, which is then there, asks anew once the decision was collected.</param>
 public sealed record CreateRequest(HttpContext Context, CreateApprovalRequest Draft, IdempotencyKey? Key, bool UntilCollected)
 {
+    /// <inheritdoc cref="Application.Creation.CreateApprovalCommand.Continues"/>
+    public Guid? Continues { get; init; }
+
     public static async ValueTask<CreateRequest> BindAsync(HttpContext context)
     {
         var body = await BodyReader.ReadAsync<CreateApprovalRequest>(context);
@@ -16,7 +19,8 @@ public sealed record CreateRequest(HttpContext Context, CreateApprovalRequest Dr
         var untilCollected = query.Flag("untilCollected");
         if (untilCollected && body.Key is null)
             query.Fail("untilCollected", "Requires an Idempotency-Key header.");
+        var continues = query.Id("continues");
         query.ThrowIfInvalid();
-        return new CreateRequest(context, body.Value, body.Key, untilCollected);
+        return new CreateRequest(context, body.Value, body.Key, untilCollected) { Continues = continues };
     }
 }

@@ -26,7 +26,9 @@ internal static class ApprovalEndpoints
                 + "even if a rule has already approved the request.")
             .Accepts<CreateApprovalRequest>(JsonAnswer.ContentType).Produces<ApprovalView>(201).ProducesProblem(ErrorKind.Forbidden, ErrorKind.PolicyViolation, ErrorKind.ExpiredByKey, ErrorKind.Revoked)
             .WithResponseHeader("201", "Location", "The URL of the approval.").WithResponseHeader("200", "Location", "The URL of the approval.")
-            .WithQuery("untilCollected", "If true, the Idempotency-Key returns the same request until its decision is collected. After that, the key creates a new request.");
+            .ProducesProblem(ErrorKind.Superseded)
+            .WithQuery("untilCollected", "If true, the Idempotency-Key returns the same request until its decision is collected. After that, the key creates a new request.")
+            .WithQuery("continues", "The ID of this run's previous request. Nothing is created if its concurrency group has a newer run.");
         approvals.MapPost("/preview", Preview).WithName("PreviewRequest")
             .WithSummary("Shows who would be asked for a create request, or why it would be decided immediately. Nothing is stored or sent.")
             .WithQuery(PreviewRequest.SampleClaimsName, "A JSON object to use as the claims of a workload. Requires the operator role.")

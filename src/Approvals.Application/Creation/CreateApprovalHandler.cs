@@ -16,7 +16,7 @@ namespace Approvals.Application.Creation;
 /// </remarks>
 public sealed class CreateApprovalHandler(
     IApprovalGateway gateway, ICurrentPolicies policies, AdmissionService admissions, CreateLimit limit, InFlightRequests inFlight, AgentGuard agents,
-    AllowanceService allowances, IdempotentRetries retries, MinimumPolicy minimum, FreezeCache? freezes = null)
+    AllowanceService allowances, IdempotentRetries retries, MinimumPolicy minimum, CreationOrder order, FreezeCache? freezes = null)
 {
     /// <summary>An entity fails its command at the fifth rejected write in a row, so a create that keeps losing to policy changes needs a new entity before that.</summary>
     private const int MaxAttemptsPerId = 3;
@@ -72,6 +72,10 @@ public sealed class CreateApprovalHandler(
     /// <summary>Commits an admitted request within the hourly limits of its agent.</summary>
     private async Task<CommandResult> CreateAsync(CreateApprovalCommand command, MintedId minted, ApprovalRequest request, long policyChanges, CancellationToken cancellationToken)
     {
+        if (command.Continues is { } continued && await order.CheckAsync(continued, request, cancellationToken) is { } superseded)
+            return await retries.FindAsync(command, minted, cancellationToken) ?? new CommandResult(null, superseded, Changed: false);
+
+        request = await order.PlaceAsync(request, cancellationToken);
         using var hourly = await agents.ReadLimitsAsync(command);
         // A retry is exempt, because an agent that lost its connection must find its request again.
         if (hourly is not null && await agents.ReserveAsync(hourly, request, cancellationToken) is { } exceeded && await retries.FindAsync(command, minted, cancellationToken) is null)

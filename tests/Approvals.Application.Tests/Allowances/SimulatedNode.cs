@@ -62,7 +62,8 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
         creates = new CreateApprovalHandler(
             this, this, admissions, limit!, new InFlightRequests(),
             new AgentGuard(null!, null!, allowances, this, TimeProvider.System), allowances,
-            new IdempotentRetries(this, this, collected!, new StartCheck(clock, new FreezeCache(store: null!))), minimum);
+            new IdempotentRetries(this, this, collected!, new StartCheck(clock, new FreezeCache(store: null!))), minimum,
+            new CreationOrder(this, superseded: null!));
     }
 
     public CreatePreviewService Previews { get; }

@@ -169,6 +169,43 @@ public sealed class OrderApiTests(RedeemTests.Nodes nodes) : IClassFixture<Redee
         (await StartAsync(first)).Expect(200);
     }
 
+    [Theory]
+    [InlineData("pending")]
+    [InlineData("approved")]
+    [InlineData("hotfix")]
+    public async Task Run_cannot_ask_again_after_a_newer_run(string kind)
+    {
+        var old = await AskAsync(Ci);
+        (await nodes.One.PostAsync(Ci, old.Path("cancel"), Because)).Expect(200);
+        var requester = kind == "hotfix" ? Dev : Ci;
+        var newer = await (kind == "pending" ? AskAsync(requester) : ApprovedAsync(requester));
+        if (kind == "hotfix")
+            (await StartAsync(newer)).Expect(200);
+
+        var refused = await ContinueAsync(old, "again");
+
+        refused.ExpectProblem(409, "superseded");
+        refused.String("detail").ShouldContain(newer.Id);
+        (await ContinueAsync(old, old.Key)).Expect(200).String("id").ShouldBe(old.Id);
+    }
+
+    [Fact]
+    public async Task Run_can_ask_again_if_no_newer_run_of_its_group_remains()
+    {
+        var old = await ApprovedAsync(Ci);
+        (await StartAsync(old)).Expect(200);
+        await AskAsync(Ci, "staging");
+        (await nodes.Two.PostAsync(Ann, (await AskAsync(Ci)).Path("reject"), Because)).Expect(200);
+
+        var created = (await ContinueAsync(old, "again")).Expect(201);
+
+        (await ContinueAsync(old, "again")).Expect(200).String("id").ShouldBe(created.String("id"));
+    }
+
+    private Task<Reply> ContinueAsync(Asked earlier, string key) => nodes.Two.SendAsync(
+        earlier.By, HttpMethod.Post, $"/api/approvals?continues={earlier.Id}", new { title = "Deploy", policy, concurrency = "production" },
+        ("Idempotency-Key", key));
+
     private async Task PutPolicyAsync(bool shareConcurrency)
     {
         var document = new { approvers = Approvers, audiences = Audiences, shareConcurrency };
