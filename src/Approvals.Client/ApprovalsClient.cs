@@ -57,9 +57,6 @@ public sealed class ApprovalsClient : IApprovalsClient
 
     internal StartLoop Starts { get; }
 
-    /// <inheritdoc/>
-    public Uri GetLink(Guid id) => new(PageOf(id));
-
     /// <summary>The page of an approval, without any user name or password in the address.</summary>
     internal string PageOf(Guid id) => new Uri(http.BaseAddress!, $"approvals/{id:D}").GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped);
 

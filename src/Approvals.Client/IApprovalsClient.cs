@@ -365,8 +365,4 @@ public interface IApprovalsClient
         query.Automatic is null && query.Policy is null
             ? StatisticsAsync(query.From, query.To, cancellationToken)
             : throw new NotSupportedException("This client can filter statistics only by time.");
-
-    /// <summary>Returns the link to a request's page, where approvers vote. It does not call the server.</summary>
-    /// <param name="id">The approval.</param>
-    Uri GetLink(Guid id);
 }

@@ -55,7 +55,7 @@ internal sealed class SingleUse(ApprovalsClient client, Exchange exchange, Appro
     private async Task WaitAsync(Approval asked, CancellationToken cancellationToken)
     {
         var reporter = new WaitReporter(options, asked.Id);
-        reporter.ReportRequest(asked, client.GetLink(asked.Id));
+        reporter.ReportRequest(asked, new Uri(client.PageOf(asked.Id)));
         try
         {
             await client.WaitAndReportAsync(asked, reporter.Report, cancellationToken).ConfigureAwait(false);
