@@ -98,10 +98,18 @@ public sealed class ApprovalsClient : IApprovalsClient
     /// <summary>Creates a request that the key finds until the request is collected or has expired. After that, the key asks again.</summary>
     /// <exception cref="ApprovalsException">409 <c>expired</c> or <c>revoked</c>, once. The next call creates a request.</exception>
     internal Task<Approval> CreateUntilCollectedAsync(CreateApproval request, string key, CancellationToken cancellationToken) =>
-        ChangeAsync(CreateUntilCollectedCall(request, key), cancellationToken);
+        CreateUntilCollectedAsync(request, key, continued: null, cancellationToken);
 
-    internal static Call CreateUntilCollectedCall(CreateApproval request, string key) =>
-        Call.Post("api/approvals?untilCollected=true", request, ClientJson.Default.CreateApproval, key);
+    internal Task<Approval> CreateUntilCollectedAsync(
+        CreateApproval request, string key, Guid? continued, CancellationToken cancellationToken) =>
+        ChangeAsync(CreateUntilCollectedCall(request, key, continued), cancellationToken);
+
+    /// <param name="continued">The previous request of the same run. Servers before 0.6.0 ignore it.</param>
+    internal static Call CreateUntilCollectedCall(CreateApproval request, string key, Guid? continued = null)
+    {
+        var continues = continued is null ? "" : $"&continues={continued:D}";
+        return Call.Post($"api/approvals?untilCollected=true{continues}", request, ClientJson.Default.CreateApproval, key);
+    }
 
     /// <inheritdoc/>
     public Task<Approval> CollectAsync(Guid id, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>

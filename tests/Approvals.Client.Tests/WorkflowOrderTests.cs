@@ -116,6 +116,31 @@ public sealed class WorkflowOrderTests(ServiceProcess service) : IProgress<JobPr
         await ShouldBeFreeAsync();
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Run_asks_again_for_a_changed_command_only_if_it_is_the_newest(bool hasNewerRun)
+    {
+        var script = Path.Combine(Directory.CreateTempSubdirectory("approvals-order-").FullName, "deploy.sh");
+        await File.WriteAllTextAsync(script, "true");
+        var orchestrator = OrchestratorOf(async _ =>
+        {
+            await File.WriteAllTextAsync(script, "exit 0");
+            if (hasNewerRun)
+                await AskAsync();
+        });
+        orchestrator.RegisterHandler("script", new CommandJobHandler("sh", script));
+        var workflow = new Workflow(name, [Approval("gate"), Step("migrate", "gate"), new Job("deploy", "script", ["migrate"])]);
+
+        var result = await orchestrator.ExecuteAsync(workflow, "7").WaitAsync(Eventually.DefaultDeadline);
+
+        Directory.Delete(Path.GetDirectoryName(script)!, recursive: true);
+        result.Jobs["gate"].ErrorCode.ShouldBe(hasNewerRun ? ErrorCodes.Superseded : null, string.Join('\n', lines));
+        result.Jobs["deploy"].Status.ShouldBe(hasNewerRun ? JobStatus.Skipped : JobStatus.Succeeded);
+        (await Client.HistoryAsync(new() { WorkflowId = name }).CountAsync()).ShouldBe(2);
+        await ShouldBeFreeAsync();
+    }
+
     private static Job Step(string id, params string[] dependencies) => new(id, "step", dependencies);
 
     private Job Approval(string id, params string[] dependencies) => new(id, "approval", dependencies, Gate);

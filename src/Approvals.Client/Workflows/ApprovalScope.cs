@@ -23,8 +23,11 @@ internal sealed record ApprovalScope(string Collector, CoveredCommands Commands)
     /// <summary>The request that an earlier process created for the same commands and files; null if there is none.</summary>
     public Guid? LastRequest { get; init; }
 
-    /// <summary>Receives the ID of each request that the job creates or finds.</summary>
-    public Action<Guid>? OnRequest { get; init; }
+    /// <summary>Receives the ID and the group of each request that the job creates or finds.</summary>
+    public Action<Guid, string?>? OnRequest { get; init; }
+
+    /// <summary>Calls <see cref="GateOrder.FindContinued"/> for a group.</summary>
+    public Func<string, Guid?>? FindContinued { get; init; }
 
     /// <summary>True if a version before 0.4.0 may have created the request, with another kind of key and without the commands.</summary>
     public bool MayHaveEarlierRequest { get; init; }

@@ -24,4 +24,16 @@ internal static class GateOrder
             && earlier.Policy == request.Policy
             && (earlier.WorkflowId ?? run.WorkflowId) == request.WorkflowId;
     }
+
+    /// <summary>Identifies the request's concurrency group within one run; null if it has none.</summary>
+    public static string? GroupOf(CreateApproval request) =>
+        request.Concurrency is null ? null : $"{request.Policy}\n{request.WorkflowId}\n{request.Concurrency}";
+
+    /// <summary>The run's latest request in the group, if the job has asked before. The server then checks for a newer run.</summary>
+    public static Guid? FindContinued(RunState state, string job, string group)
+    {
+        // A resumed run records the requests that it finds again.
+        var requests = state.AllRequests.Where(request => request.Group == group).Distinct().ToList();
+        return requests.Exists(request => request.Job == job) ? requests[^1].Id : null;
+    }
 }

@@ -11,6 +11,8 @@ internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateAppr
 {
     private static readonly TimeSpan WithdrawalTimeout = TimeSpan.FromSeconds(10);
 
+    private readonly string? group = GateOrder.GroupOf(request);
+
     private bool mayHaveEarlierRequest = run.Scope?.MayHaveEarlierRequest == true;
 
     private Guid? lastRequest = run.Scope?.LastRequest;
@@ -42,7 +44,7 @@ internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateAppr
                 mayHaveEarlierRequest = false;
                 if (await TryDiscardAsync(approval, cancellationToken).ConfigureAwait(false))
                     continue;
-                run.Scope?.OnRequest?.Invoke(approval.Id);
+                run.Scope?.OnRequest?.Invoke(approval.Id, group);
                 return approval;
             }
             catch (ApprovalsException revoked) when (revoked.Code == ErrorCodes.Revoked && mayDiscard && run.Scope!.AskAgain)
@@ -181,13 +183,14 @@ internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateAppr
 
     private async Task<Approval> CreateUntilCollectedAsync(CreateApproval body, string next, CancellationToken cancellationToken)
     {
+        var continued = group is null ? null : run.Scope?.FindContinued?.Invoke(group);
         for (var attempt = 0; ; attempt++)
         {
             try
             {
                 // The refusal releases the key. A server older than 0.1.0 needs another one.
                 var suffix = new string('+', Math.Max(0, attempt - 1));
-                return await client.CreateUntilCollectedAsync(body, next + suffix, cancellationToken).ConfigureAwait(false);
+                return await client.CreateUntilCollectedAsync(body, next + suffix, continued, cancellationToken).ConfigureAwait(false);
             }
             catch (ApprovalsException late) when (late.Code == ErrorCodes.Expired)
             {

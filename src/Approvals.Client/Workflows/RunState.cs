@@ -11,6 +11,9 @@ internal sealed record RunState
 
     public ImmutableDictionary<string, Guid> Requests { get; private init; } = ImmutableDictionary<string, Guid>.Empty;
 
+    /// <summary>Unlike <see cref="Requests"/>, this includes the requests for earlier commands and files.</summary>
+    public ImmutableList<RequestRecord> AllRequests { get; private init; } = [];
+
     public ImmutableDictionary<string, ProcessRecord> Processes { get; private init; } = ImmutableDictionary<string, ProcessRecord>.Empty;
 
     /// <summary>The newest attempt of each job, if it has no recorded end.</summary>
@@ -27,7 +30,11 @@ internal sealed record RunState
             Requests = Requests.Remove(subject.Job),
             Succeeded = Succeeded.Remove(subject.Job),
         },
-        { Requested: { } request } => this with { Requests = Requests.SetItem(request.Job, request.Id) },
+        { Requested: { } request } => this with
+        {
+            Requests = Requests.SetItem(request.Job, request.Id),
+            AllRequests = AllRequests.Add(request),
+        },
         { Started: { } start } => this with
         {
             Open = Open.SetItem(start.Job, start),
