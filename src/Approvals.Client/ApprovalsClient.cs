@@ -82,13 +82,13 @@ public sealed class ApprovalsClient : IApprovalsClient
 
     private async Task<Approval> WaitAndStartAsync(Guid id, string? runKey, bool reportsResult, CancellationToken cancellationToken)
     {
-        var key = runKey ?? singleUse.Keys.Find(id) ?? StartLoop.NewRunKey();
         var reporter = new WaitReporter(options, id);
-        var started = await Starts.RunAsync(id, AttemptAsync, reporter.Report, limit: null, cancellationToken).ConfigureAwait(false);
+        var started = await singleUse.Keys.UseAsync(id, runKey, RunAsync).ConfigureAwait(false);
         options.Logger?.Started(id);
         return started;
 
-        Task<Approval> AttemptAsync() => Starts.TryStartAsync(id, key, reportsResult, cancellationToken);
+        Task<Approval> RunAsync(string key) => Starts.RunAsync(
+            id, () => Starts.TryStartAsync(id, key, reportsResult, cancellationToken), reporter.Report, limit: null, cancellationToken);
     }
 
     /// <inheritdoc/>
@@ -113,7 +113,7 @@ public sealed class ApprovalsClient : IApprovalsClient
 
     /// <inheritdoc/>
     public Task<Approval> CollectAsync(Guid id, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
-        ChangeAsync(Call.Post(PathOf(id, "/collect"), idempotencyKey ?? singleUse.Keys.Find(id)), cancellationToken);
+        ChangeAsync(Call.Post(PathOf(id, "/collect"), idempotencyKey), cancellationToken);
 
     /// <inheritdoc/>
     public Task<Approval> GetAsync(Guid id, CancellationToken cancellationToken = default) => ChangeAsync(Call.Get(PathOf(id)), cancellationToken);

@@ -32,8 +32,8 @@ public interface IApprovalsClient
     /// <param name="id">The approval.</param>
     /// <param name="runKey">
     /// 1 to 255 visible ASCII characters that identify one run. A call with the same key is checked again, and can succeed again. Never
-    /// use the key of the create call or a job ID, which a second run would have too. If it is null, the key is random, unless this
-    /// client's <see cref="AskAsync"/> returned the approval.
+    /// use the key of the create call or a job ID, which a second run would have too. If it is null, the key is random, except in the
+    /// first start after this client's <see cref="AskAsync"/> returned the approval.
     /// </param>
     /// <param name="cancellationToken">Ends the wait; the request stays as it is.</param>
     /// <returns>The approval, whose <see cref="Approval.EffectiveStatus"/> is approved.</returns>

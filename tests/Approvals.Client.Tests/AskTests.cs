@@ -38,10 +38,10 @@ public sealed class AskTests(ServiceProcess service)
 
         var approval = await call;
 
-        var otherRun = service.ClientOf("ci", "requester");
-        (await Should.ThrowAsync<ApprovalsException>(() => otherRun.CollectAsync(approval.Id))).Code.ShouldBe(ErrorCodes.AlreadyCollected);
-        (await requester.CollectAsync(approval.Id)).CollectedAt.ShouldBe(approval.CollectedAt);
+        (await Should.ThrowAsync<ApprovalsException>(() => requester.CollectAsync(approval.Id))).Code.ShouldBe(ErrorCodes.AlreadyCollected);
+        await Should.ThrowAsync<OperationCanceledException>(() => requester.StartAsync(approval.Id, null, new(canceled: true)));
         (await requester.StartAsync(approval.Id)).CollectedAt.ShouldBe(approval.CollectedAt);
+        (await Should.ThrowAsync<ApprovalsException>(() => requester.StartAsync(approval.Id))).Code.ShouldBe(ErrorCodes.AlreadyCollected);
     }
 
     [Fact]

@@ -1,6 +1,8 @@
+using Approvals.Client.Contracts;
+
 namespace Approvals.Client.Starting;
 
-/// <summary>The run keys of the latest gates, so that a gate and a later start or collection of its approval are one use.</summary>
+/// <summary>The run keys of the latest gates, so that a gate and the next start of its approval are one use.</summary>
 internal sealed class GateKeys
 {
     /// <summary>A program can run gates indefinitely. A forgotten approval is refused as already collected.</summary>
@@ -19,9 +21,24 @@ internal sealed class GateKeys
         }
     }
 
-    public string? Find(Guid id)
+    /// <summary>Makes a call with the given key, or else the gate's, or else a new one. Only one call succeeds with the gate's.</summary>
+    public async Task<Approval> UseAsync(Guid id, string? givenKey, Func<string, Task<Approval>> call)
+    {
+        var taken = givenKey is null ? Take(id) : null;
+        try
+        {
+            return await call(givenKey ?? taken ?? StartLoop.NewRunKey()).ConfigureAwait(false);
+        }
+        catch when (taken is not null)
+        {
+            Add(id, taken);
+            throw;
+        }
+    }
+
+    private string? Take(Guid id)
     {
         lock (gate)
-            return keys.GetValueOrDefault(id);
+            return keys.Remove(id, out var key) ? key : null;
     }
 }
