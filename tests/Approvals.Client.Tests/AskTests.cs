@@ -58,6 +58,19 @@ public sealed class AskTests(ServiceProcess service)
         }
     }
 
+    [Theory]
+    [InlineData(null, true)]
+    [InlineData("timeout", false)]
+    public async Task Restart_after_a_timeout_asks_again_outside_a_concurrency_group(string? concurrency, bool asksAgain)
+    {
+        var request = Request with { TimeoutMs = 1000, Concurrency = concurrency };
+
+        var first = await Should.ThrowAsync<ApprovalsException>(() => requester.AskAsync(request, key));
+        var second = await Should.ThrowAsync<ApprovalsException>(() => requester.AskAsync(request, key));
+
+        (second.Problem!.Approval!.Id != first.Problem!.Approval!.Id).ShouldBe(asksAgain);
+    }
+
     [Fact]
     public async Task Restart_after_an_expiry_asks_again()
     {

@@ -40,13 +40,19 @@ internal sealed class SingleUse(ApprovalsClient client, Exchange exchange, Appro
         };
         try
         {
-            return await SendAsync().ConfigureAwait(false);
+            var found = await SendAsync().ConfigureAwait(false);
+            // In a concurrency group, a new request could replace a newer run.
+            if (found is not { Status: ApprovalStatus.Rejected, Decision.Cause: DecisionCauses.Timeout, Concurrency: null })
+                return found;
+            // A timeout is nobody's answer, so a restart asks again. Collecting it releases the key.
+            await client.CollectAsync(found.Id, $"{found.Id:D}", cancellationToken).ConfigureAwait(false);
         }
         catch (ApprovalsException late) when (late.Code == ErrorCodes.Expired)
         {
             // The refusal has released the key.
-            return await SendAsync().ConfigureAwait(false);
         }
+
+        return await SendAsync().ConfigureAwait(false);
 
         Task<Approval> SendAsync() =>
             repeater.SendAsync(ApprovalsClient.CreateUntilCollectedCall(request, key), ClientJson.Default.Approval, cancellationToken);
