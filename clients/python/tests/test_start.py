@@ -265,6 +265,36 @@ class Order(Starts):
         with mock.patch.object(log, "handlers", [listener]):
             self.assertIsNotNone(gate.start(second).collected_at)
 
+    def test_decorated_function_holds_its_group_until_it_returns(self) -> None:
+        fields: Any = {
+            "concurrency": self.policy,
+            "auto_approve": {"path": "", "op": "exists"},
+        }
+
+        @gate.approved(self.title, **fields)
+        def deploy() -> str:
+            newer = gate.client.create(CreateApproval("Next", **fields)).id
+            refusal = self.refusal(newer, timeout=0)
+            self.assertEqual(refusal.code, "in-progress")
+            return newer
+
+        self.assertIsNotNone(gate.start(deploy(), timeout=0).collected_at)
+
+    def test_every_gate_stops_the_older_requests_of_its_group(self) -> None:
+        fields: Any = {
+            "concurrency": self.policy,
+            "auto_approve": {"path": "", "op": "exists"},
+        }
+        for key in (None, uuid.uuid4().hex):
+            older = gate.client.create(CreateApproval("Old", **fields)).id
+            newer = gate.ask(self.title, idempotency_key=key, **fields)
+            self.assertEqual(self.refusal(older).code, "superseded")
+            gate.client.collect(newer.id)
+
+        replay = gate.ask(self.title, idempotency_key=key, **fields)
+        self.assertEqual(replay.id, newer.id)
+        self.assertEqual(self.refusal(replay.id).code, "already-collected")
+
     def test_older_request_does_not_start_after_a_newer_one(self) -> None:
         older = self.deployment()
         newer = gate.start(self.deployment()).id

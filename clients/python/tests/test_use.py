@@ -13,6 +13,7 @@ from approvals import (
     ApprovalsException,
     ErrorCodes,
     NotApproved,
+    Rejected,
     _gate,
     gate,
 )
@@ -50,6 +51,16 @@ class Uses(Service):
             with mock.patch.object(_gate, "_keys", Keys()):
                 refund(12)
         return paid
+
+    def test_restart_after_a_timeout_asks_again_outside_a_group(self) -> None:
+        job = {"CI_JOB_ID": uuid.uuid4().hex}
+        for group, requests in ((None, 2), (uuid.uuid4().hex, 1)):
+            ids = set()
+            for _ in range(2):
+                with self.assertRaises(Rejected) as rejected:
+                    self.start(job, timeout_ms=1000, concurrency=group)
+                ids.add(rejected.exception.approval.id)
+            self.assertEqual(len(ids), requests)
 
     def test_each_later_start_asks_again(self) -> None:
         run = uuid.uuid4().hex

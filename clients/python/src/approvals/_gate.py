@@ -34,11 +34,11 @@ from ._contracts import Approval, CreateApproval, Preview
 from ._errors import ApprovalsException, ErrorCodes, no_response
 from ._handover import handover
 from ._json import hash_of
-from ._keys import OWN_CALL, Key, Keys
+from ._keys import ORDERED_CALL, OWN_CALL, Key, Keys
 from ._notices import report_outage
 from ._older_servers import WITHDRAWAL_REASON, is_withdrawn
 from ._rejected import Rejected
-from ._results import is_unfinished, report
+from ._results import is_generator_function, report, report_return
 from ._signals import withdrawn_on_signal
 from ._signatures import AskArguments, takes
 from ._start_loop import StartLoop
@@ -233,6 +233,9 @@ class Gate:
             }
             if asking.get("step") is None:
                 asking["step"] = OWN_CALL
+                is_in_group = asking.get("concurrency") is not None
+                if is_in_group and not is_generator_function(function):
+                    asking["step"] = ORDERED_CALL
 
             @functools.wraps(function)
             def guarded(*args: Any, **kw: Any) -> Any:
@@ -243,10 +246,9 @@ class Gate:
                     _freeze(approval, call.facts(args, kw))
                     result = function(*args, **kw)
                 except BaseException as error:
-                    report(self.client, approval.id, error)
+                    report(self.client, approval, error)
                     raise
-                if not is_unfinished(result):
-                    report(self.client, approval.id, None)
+                report_return(self.client, approval, result)
                 return result
 
             @functools.wraps(function)
@@ -259,9 +261,9 @@ class Gate:
                     _freeze(approval, call.facts(args, kw))
                     result = await function(*args, **kw)
                 except BaseException as error:
-                    await run(report, self.client, approval.id, error)
+                    await run(report, self.client, approval, error)
                     raise
-                await run(report, self.client, approval.id, None)
+                await run(report, self.client, approval, None)
                 return result
 
             is_async = inspect.iscoroutinefunction(function)
@@ -291,7 +293,8 @@ class Gate:
     ) -> "_Question":
         body = request.to_json()
         made = Key(key) if key is not None else _keys.take(step, body)
-        return _Question(self.client, body, made, self._starters)
+        reports = step is ORDERED_CALL
+        return _Question(self.client, body, made, self._starters, reports)
 
 
 class _Question:
@@ -303,11 +306,15 @@ class _Question:
         body: Dict[str, Any],
         key: Key,
         starters: RunStarters,
+        reports_result: bool,
     ) -> None:
         self._client, self._body, self._key = client, body, key
         self._starters = starters
+        self._reports_result = reports_result
         self._name = key.name
-        self._run_key = uuid.uuid4().hex if key.collects else None
+        # Only a start stops the older requests of a concurrency group.
+        starts = key.collects or body.get("concurrency") is not None
+        self._run_key = uuid.uuid4().hex if starts else None
         self._id: Optional[str] = None
         self._may_have_sent = False
         self._is_told = False
@@ -330,7 +337,10 @@ class _Question:
             yield
         except ApprovalsException as failure:
             is_used = failure.code == ErrorCodes.ALREADY_COLLECTED
-            if not (is_used and self._key.is_reusable):
+            if is_used and self._run_key and not self._key.collects:
+                # A replayed step checks the approval that it has started.
+                self._run_key = None
+            elif not (is_used and self._key.is_reusable):
                 raise
 
     def watch_signals(self, cancels: Optional[bool]) -> ContextManager[None]:
@@ -358,7 +368,9 @@ class _Question:
     @contextlib.contextmanager
     def starting(self, asked: Approval) -> Iterator[StartLoop]:
         """Provides the loop for the request, and records how it ends."""
-        loop = self._client._start_loop(asked.id, self._run_key)
+        loop = self._client._start_loop(
+            asked.id, self._run_key, reports_result=self._reports_result
+        )
         loop.begin_with(asked)
         try:
             yield loop
@@ -395,10 +407,21 @@ class _Question:
         )
         return self._starters.create(self._body, self._name, create)
 
+    def _create_or_renew(self) -> Approval:
+        """A timeout is nobody's answer, so a restarted job asks again."""
+        found = self._create()
+        cause = found.decision.cause if found.decision else None
+        has_timed_out = found.status == "rejected" and cause == "timeout"
+        # In a concurrency group, the new request could replace a newer run.
+        if has_timed_out and self._key.is_reusable and not found.concurrency:
+            self._client.collect(found.id, found.id)
+            return self._create()
+        return found
+
     def _try_to_create(self) -> Optional[Approval]:
         started = time.monotonic()
         try:
-            approval = self._create()
+            approval = self._create_or_renew()
         except ApprovalsException as failure:
             if not failure._nothing_was_sent:
                 self._may_have_sent = True

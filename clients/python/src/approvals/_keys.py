@@ -15,6 +15,9 @@ from ._json import canonical, plain
 # The step of a decorated function whose caller named none.
 OWN_CALL = object()
 
+# The same, if newer runs of its concurrency group wait for its result.
+ORDERED_CALL = object()
+
 # With one of these, the user says that a restart is the same operation.
 _NAMED = ("APPROVAL_KEY", "APPROVALS_JOB_KEY")
 
@@ -60,7 +63,7 @@ class Keys:
 
     def take(self, step: Any, body: Dict[str, Any]) -> "Key":
         """A key for a question that begins now."""
-        starts_action = step is OWN_CALL
+        starts_action = step is OWN_CALL or step is ORDERED_CALL
         is_derived = step is None or starts_action
         step = step_of_environment() if is_derived else plain(step)
         if step is None:

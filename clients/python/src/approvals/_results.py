@@ -2,16 +2,42 @@
 
 import inspect
 import logging
+import time
 from typing import Optional
 
+from ._calls import Backoff
 from ._client import ApprovalsClient
-from ._contracts import ResultOutcome
+from ._contracts import Approval, ResultOutcome
 from ._errors import ApprovalsException, ErrorCodes
+from ._notices import report_outage
 
 _log = logging.getLogger("approvals")
 
+# Other runs of a concurrency group wait for a result, so its report outlasts
+# a restart of the server.
+_PATIENCE_IN_GROUP = 300.0
 
-def is_unfinished(result: object) -> bool:
+
+def is_generator_function(function: object) -> bool:
+    is_async = inspect.isasyncgenfunction(function)
+    return is_async or inspect.isgeneratorfunction(function)
+
+
+def report_return(
+    client: ApprovalsClient, approval: Approval, result: object
+) -> None:
+    """Reports success, unless the function's work has yet to be done."""
+    if not _is_unfinished(result):
+        report(client, approval, None)
+    elif approval.concurrency is not None:
+        _log.warning(
+            "The function returned unfinished work. When that ends, call "
+            "report_result for approval %s.",
+            approval.id,
+        )
+
+
+def _is_unfinished(result: object) -> bool:
     """Whether a function has returned something that does its work later."""
     return (
         inspect.isgenerator(result)
@@ -21,7 +47,7 @@ def is_unfinished(result: object) -> bool:
 
 
 def report(
-    client: ApprovalsClient, id: str, error: Optional[BaseException]
+    client: ApprovalsClient, approval: Approval, error: Optional[BaseException]
 ) -> None:
     """Reports a result. It never raises, because the action has run."""
     outcome: ResultOutcome = "succeeded"
@@ -32,9 +58,29 @@ def report(
         outcome = "failed"
         message = f"The function raised {type(error).__name__}."
     try:
-        client.report_result(id, outcome, message=message)
+        _send(client, approval, outcome, message)
     except ApprovalsException as failure:
         # A replayed step has its result. Servers before 0.3.0 store none.
         is_reported = failure.code == ErrorCodes.ALREADY_REPORTED
         if not is_reported and failure.status != 404:
             _log.warning("The result could not be reported: %s", failure)
+
+
+def _send(
+    client: ApprovalsClient,
+    approval: Approval,
+    outcome: ResultOutcome,
+    message: Optional[str],
+) -> None:
+    patience = 0 if approval.concurrency is None else _PATIENCE_IN_GROUP
+    deadline = time.monotonic() + patience
+    backoff = Backoff(1, 10)
+    while True:
+        try:
+            client.report_result(approval.id, outcome, message=message)
+            return
+        except ApprovalsException as failure:
+            if not failure.may_pass or time.monotonic() >= deadline:
+                raise
+            report_outage(failure)
+            time.sleep(backoff.next(failure.retry_after))
