@@ -7,7 +7,7 @@ import { type ApprovalsClientOptions, newKey } from "./exchange.js";
 import { withdrawnAtExit } from "./exit.js";
 import { offer } from "./handover.js";
 import { isUncodedWithdrawal } from "./older-servers.js";
-import { runAndReport } from "./report.js";
+import { isGeneratorFunction, runAndReport } from "./report.js";
 import { RunStarters } from "./starters.js";
 import { Counts, isNamedByEnvironment, keyOf, stepOfEnvironment } from "./step.js";
 
@@ -33,10 +33,13 @@ const counts = new Counts();
 
 /** Options of this package's own callers. Symbols keep them out of the request. */
 const startsAction = Symbol("startsAction");
+const promisesResult = Symbol("promisesResult");
 export const collectsLater = Symbol("collectsLater");
 
 interface OwnOptions {
   [startsAction]?: true;
+  /** Newer runs of the concurrency group wait for the result. */
+  [promisesResult]?: boolean;
   /** The key finds the request only until the caller has collected it. */
   [collectsLater]?: true;
 }
@@ -48,6 +51,9 @@ interface Asking {
   /** Whether the key asks again after its approval was collected. */
   isReusable: boolean;
   collects: boolean;
+  /** Whether the approval is started even without `collects`. Only a start stops the older requests of a concurrency group. */
+  isOrdered: boolean;
+  reportsResult: boolean;
   /** The current request, once the server has returned it. */
   asked?: Approval;
   signal: AbortSignal | undefined;
@@ -76,7 +82,8 @@ export class Gate {
    * @throws NotApproved for every reason not to proceed. Its subclass `Rejected` covers a rejection, cancellation or timeout.
    */
   async ask(title: string, options: AskOptions = {}): Promise<Approval> {
-    const { [startsAction]: isAction = false, [collectsLater]: isLater = false, ...given } = options as AskOptions & OwnOptions;
+    const all: AskOptions & OwnOptions = options;
+    const { [startsAction]: isAction = false, [collectsLater]: isLater = false, [promisesResult]: reportsResult = false, ...given } = all;
     const { step = stepOfEnvironment(), idempotencyKey, signal, cancelOnExit, onAsked = this.print, ...fields } = given;
     const isNamed = given.step !== undefined || idempotencyKey !== undefined || isNamedByEnvironment();
     const collects = !isNamed && (step !== undefined || isAction);
@@ -87,7 +94,8 @@ export class Gate {
     const count = question === undefined ? 0 : counts.take(question);
     try {
       const key = idempotencyKey ?? (question === undefined ? newKey() : keyOf(step, request, count));
-      const asking = { request, key, isReusable, collects, signal, onAsked };
+      const isOrdered = Boolean(request.concurrency) && !isLater;
+      const asking = { request, key, isReusable, collects, isOrdered, reportsResult, signal, onAsked };
       const cancels = cancelOnExit ?? (!isNamed && step !== undefined);
       return await (cancels ? this.decideOrWithdraw(asking, cancelOnExit === true) : this.decide(asking));
     } catch (failure) {
@@ -130,15 +138,16 @@ export class Gate {
   approved<A extends unknown[], R>(title: string, run: (...args: A) => R): (...args: A) => Promise<Awaited<R>>;
   approved<A extends unknown[], R>(title: string, ...rest: [AskOptions, (...args: A) => R] | [(...args: A) => R]): (...args: A) => Promise<unknown> {
     const [options, run] = rest.length === 2 ? rest : [{}, rest[0]];
+    const holdsGroup = Boolean(options.concurrency) && !isGeneratorFunction(run);
     return async (...args) => {
       // People see this copy, and the function gets it. The caller could change an object while they decide.
       const frozen = plain(args, false) as unknown as A;
       const [only] = frozen;
       const named = frozen.length === 1 && isRecord(only) ? only : undefined;
       const context = { ...options.context, ...(named ?? { arguments: frozen }) };
-      const asking: AskOptions & OwnOptions = { ...options, context, [startsAction]: true };
+      const asking: AskOptions & OwnOptions = { ...options, context, [startsAction]: true, [promisesResult]: holdsGroup };
       const approval = await this.ask(filled(title, named ?? Object.fromEntries(frozen.entries())), asking);
-      return await runAndReport(this.client, approval.id, () => {
+      return await runAndReport(this.client, approval, () => {
         requireApproved(approval, context, named ?? {});
         return run(...frozen);
       });
@@ -150,7 +159,7 @@ export class Gate {
     const loop = this.client[startLoop];
     while (true) {
       delete asking.asked;
-      const asked = await this.create(asking, signal);
+      const asked = await this.createOrRenew(asking);
       asking.asked = asked;
       if (asked.decision?.reasonCode === "withdrawn" || isUncodedWithdrawal(asked)) {
         // The same step asked before, and withdrew its question when it was stopped. That is no answer for this one.
@@ -161,17 +170,30 @@ export class Gate {
         onAsked(asked);
         await loop.untilDecided(asked.id, signal);
       }
-      if (!asking.collects) return loop.repeat(() => this.check(asked.id, signal), signal);
+      const check = () => loop.repeat(() => this.check(asked.id, signal), signal);
+      if (!asking.collects && !asking.isOrdered) return check();
       try {
         const runKey = newKey();
-        const approval = await loop.run(asked.id, runKey, signal);
+        const approval = await loop.run(asked.id, runKey, signal, asking.reportsResult);
         offer(asked.id, runKey);
         return approval;
       } catch (failure) {
+        if (!(failure instanceof ApprovalsError) || failure.code !== "already-collected") throw failure;
+        // A replayed step checks the approval that it has started.
+        if (!asking.collects) return check();
         // Another process with the same key has used the approval first.
-        if (!(failure instanceof ApprovalsError) || failure.code !== "already-collected" || !asking.isReusable) throw failure;
+        if (!asking.isReusable) throw failure;
       }
     }
+  }
+
+  /** A timeout is nobody's answer, so a restarted job asks again, unless that could replace a newer run of its group. */
+  private async createOrRenew(asking: Asking): Promise<Approval> {
+    const found = await this.create(asking, asking.signal);
+    const hasTimedOut = found.status === "rejected" && found.decision?.cause === "timeout";
+    if (!hasTimedOut || !asking.collects || !asking.isReusable || asking.isOrdered) return found;
+    await this.client.collect(found.id, found.id, asking.signal);
+    return this.create(asking, asking.signal);
   }
 
   private create({ request, key, isReusable }: Asking, signal?: AbortSignal): Promise<Approval> {

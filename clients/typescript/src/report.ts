@@ -1,29 +1,38 @@
-import type { ApprovalsClient } from "./client.js";
-import type { ResultReport } from "./contracts.js";
+import { type ApprovalsClient, startLoop } from "./client.js";
+import type { Approval, ResultReport } from "./contracts.js";
 import { ApprovalsError } from "./errors.js";
 
+/** Other runs of a concurrency group wait for a result, so its report outlasts a restart of the server. */
+const patienceInGroupMs = 300_000;
+
 /** Runs an approved action and reports how it ended. A failure to report changes nothing, because the action has run. */
-export async function runAndReport<R>(client: ApprovalsClient, id: string, action: () => R): Promise<Awaited<R>> {
+export async function runAndReport<R>(client: ApprovalsClient, approval: Approval, action: () => R): Promise<Awaited<R>> {
   try {
     const result = await action();
-    if (!isGenerator(result)) await report(client, id, { outcome: "succeeded" });
+    if (!isGenerator(result)) await report(client, approval, { outcome: "succeeded" });
+    else if (approval.concurrency) console.error(`The function returned a generator. When it ends, call reportResult for ${approval.id}.`);
     return result;
   } catch (error) {
     // The message of an error can contain secrets.
     const name = error instanceof Error && /^\w{1,100}$/.test(error.name) ? error.name : "an error";
-    await report(client, id, { outcome: "failed", message: `The function threw ${name}.` });
+    await report(client, approval, { outcome: "failed", message: `The function threw ${name}.` });
     throw error;
   }
 }
 
-async function report(client: ApprovalsClient, id: string, result: ResultReport): Promise<void> {
+async function report(client: ApprovalsClient, { id, concurrency }: Approval, result: ResultReport): Promise<void> {
+  const send = () => client.reportResult(id, result);
   try {
-    await client.reportResult(id, result);
+    await (concurrency ? client[startLoop].repeat(send, AbortSignal.timeout(patienceInGroupMs)) : send());
   } catch (failure) {
     // A replayed step has its result. Servers before 0.3.0 store none.
     const isExpected = failure instanceof ApprovalsError && (failure.code === "already-reported" || failure.status === 404);
     if (!isExpected) console.error(`The result of approval ${id} could not be reported: ${String(failure)}`);
   }
+}
+
+export function isGeneratorFunction(value: unknown): boolean {
+  return /^\[object (Async)?GeneratorFunction\]$/.test(Object.prototype.toString.call(value));
 }
 
 /** A generator does its work after the function has returned. */

@@ -32,3 +32,29 @@ test("An older request does not start after a newer one", async () => {
   await assert.rejects(gate.start(older), { code: "superseded" });
   await assert.rejects(gate.check(older), { code: "superseded", message: new RegExp(newer) });
 });
+
+test("A wrapped function holds its group until it returns", async () => {
+  const concurrency = crypto.randomUUID();
+  const options = { approvers: ["group:ops"], concurrency, onAsked: ({ id }) => approver.approve(id) };
+  const deploy = gate.approved("Deploy", options, async () => {
+    const newer = await deployment(concurrency);
+    await assert.rejects(gate.start(newer, { wait: false }), { code: "in-progress" });
+    return newer;
+  });
+
+  assert.ok((await gate.start(await deploy(), { wait: false })).collectedAt);
+});
+
+for (const idempotencyKey of [undefined, crypto.randomUUID()]) {
+  test(`A gate ${idempotencyKey ? "with" : "without"} a key stops the older requests of its group`, async () => {
+    const concurrency = crypto.randomUUID();
+    const older = await deployment(concurrency);
+    const options = { approvers: ["group:ops"], concurrency, idempotencyKey, onAsked: ({ id }) => approver.approve(id) };
+
+    const newer = await gate.ask("Deploy", options);
+
+    await assert.rejects(gate.check(older), { code: "superseded" });
+    await gate.client.collect(newer.id);
+    assert.equal((await gate.ask("Deploy", options)).id === newer.id, idempotencyKey !== undefined);
+  });
+}

@@ -25,6 +25,18 @@ for (const variable of ["BUILD_TAG", "CI_JOB_ID"]) {
   });
 }
 
+test("A restart after a timeout asks again, outside a concurrency group", async (t) => {
+  const environment = { CI_JOB_ID: randomUUID() };
+  const run = async (concurrency = "") => {
+    const program = new Program(t, "timeout.js", concurrency, environment);
+    assert.equal(await program.ended, 0, program.output);
+    return /Timed out: (\S+)/.exec(program.output)[1];
+  };
+
+  assert.notEqual(await run(), await run());
+  assert.equal(await run("timeout"), await run("timeout"));
+});
+
 for (const method of ["collect", "start"]) {
   for (const [keys, results] of [[",", "collected,already-collected"], ["a,a,b", "collected,collected,already-collected"]]) {
     test(`In CI, only the process that asked can ${method} after the gate, and only once: ${keys}`, async (t) => {
