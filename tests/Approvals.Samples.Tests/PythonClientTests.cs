@@ -57,8 +57,9 @@ public sealed class PythonClientTests(LiveService service)
             await using var run = Sample.StartIn(folder, service, "sh", ["-c", script], ("PYTHONPATH", ""));
             await service.ApproveAsync("Deploy build 4711");
             await service.RejectAsync("Refund 12.50 to Bob", "He has it already.");
-            (await run.ExitAsync()).ShouldBe(0, run.Output);
+            (await run.ExitAsync()).ShouldBe(1, run.Output);
             run.Output.ShouldContain("He has it already.\n");
+            run.Output.ShouldNotContain("refunded");
         }
         finally
         {

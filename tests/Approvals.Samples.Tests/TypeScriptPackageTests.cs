@@ -76,8 +76,9 @@ public sealed class TypeScriptPackageTests(LiveService service)
             (await compiler.ExitAsync()).ShouldBe(0, compiler.Output);
             await using var run = Sample.StartIn(folder, service, "node", ["main.js"]);
             await service.RejectAsync("Deploy build 4711", "not on a Friday");
-            (await run.ExitAsync()).ShouldBe(0, run.Output);
-            run.Output.ShouldEndWith("\nDeploy build 4711 was rejected: not on a Friday\n");
+            (await run.ExitAsync()).ShouldBe(1, run.Output);
+            run.Output.ShouldContain("Deploy build 4711 was rejected: not on a Friday\n");
+            run.Output.ShouldNotContain("deploying");
         }
         finally
         {

@@ -56,6 +56,6 @@ public sealed class FirstExampleTests(ConformanceServer server)
             return ending;
         }
 
-        public override bool IsRefusal(Ending ending) => ending.Says(ConformanceServer.CancellationReason);
+        public override bool IsRefusal(Ending ending) => ending.ExitCode != 0 && ending.Says(ConformanceServer.CancellationReason);
     }
 }
