@@ -7,8 +7,9 @@ internal static class RollbackCheck
 {
     private const string Part = "rollback";
 
-    /// <summary>The functions of the previous release that cannot read the events "started" and "run-released".</summary>
-    private const string Limits = "For a request that this version started, it cannot show the whole timeline, rebuild, "
+    /// <summary>The previous release ignores the order of starts, and cannot read the events "started" and "run-released".</summary>
+    private const string Limits = "It accepts superseded approvals that have not expired, so revoke them first. "
+        + "For a request that this version started, it cannot show the whole timeline, rebuild, "
         + "carry the start over in a restore, export evidence of an override, or export or erase a person";
 
     public static async Task<Finding> RunAsync(IServiceProvider storage, CancellationToken cancellationToken)

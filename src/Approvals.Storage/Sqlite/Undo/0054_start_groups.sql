@@ -1,5 +1,5 @@
 -- Loses: The order of starts in concurrency groups
--- Effect: An older approval can start after a newer one, and runs of one group can overlap.
+-- Effect: Superseded approvals can start unless you revoke them first. Runs of one group can overlap.
 -- Count: SELECT count(*) FROM start_groups WHERE state IS NOT NULL
 -- Loses: The `shareConcurrency` setting of policies
 -- Effect: The older version ignores the setting, and drops it when the policy is saved.
