@@ -20,9 +20,9 @@ public sealed class PictureTests(BrowserTestSite site)
     {
         await site.AddDemoAsync();
         await using var ann = await SignInAsync("ann@example.com", "requester,approver", "security");
-        var refund = await ann.Card("Refund 2,340 EUR").GetAttributeAsync("data-id");
+        var deployment = await ann.Card("Apply Terraform run 4812").GetAttributeAsync("data-id");
         await TakeAsync(ann, "inbox", "/");
-        await TakeAsync(ann, "approval", "/approvals/" + refund);
+        await TakeAsync(ann, "approval", "/approvals/" + deployment);
         await TakeAsync(ann, "notifications", "/notifications");
         await TakeAsync(ann, "settings", "/settings");
         await ann.LoseSessionAsync();
