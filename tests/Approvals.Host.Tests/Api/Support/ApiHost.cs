@@ -57,7 +57,7 @@ public sealed class ApiHost : IDisposable
         builder.Services.AddSingleton<INotificationStore>(Deliveries).AddSingleton<IDeliveryLog>(Deliveries).AddSingleton<IPreferenceStore>(Deliveries)
             .AddSingleton<IIdempotencyKeyStore>(Deliveries).AddSingleton<ICollectedDecisions>(Deliveries);
         builder.Services.AddSingleton<INamedPolicyStore>(new FakePolicies(access.Versions)).AddSingleton<IJournal>(World).AddSingleton<IOlderVersions>(new NoOlderVersions());
-        builder.Services.AddSingleton<IAdminLog, MemoryAdminLog>();
+        builder.Services.AddSingleton<IAdminLog, MemoryAdminLog>().AddSingleton<ISupersededRequests, NoSupersededRequests>();
         builder.Services.AddSingleton<IFreezeStore, NoFreezes>().AddSingleton<IReadyRequests, NoFreezes>().AddSingleton<FreezeCache>();
         access.AddTo(builder.Services);
         builder.Services.AddSingleton<IAllowances>(new NoAllowances()).AddSingleton<IStandingRights>(new NoAllowances()).AddSingleton<IWaitingRequestObserver>(new NoAllowances());

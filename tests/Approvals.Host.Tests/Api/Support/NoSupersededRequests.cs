@@ -1,0 +1,15 @@
+using Approvals.Application.Reading;
+using Approvals.Domain;
+
+namespace Approvals.Host.Tests.Api.Support;
+
+/// <summary>The in-memory host orders no requests. <see cref="Starting.OrderApiTests"/> uses a database for that.</summary>
+internal sealed class NoSupersededRequests : ISupersededRequests
+{
+    public Task<IReadOnlyList<SupersededRequest>> FindAsync(Approval approval, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<SupersededRequest>>([]);
+
+    public Task<Guid?> FindNewerAsync(Approval approval, CancellationToken cancellationToken) => Task.FromResult<Guid?>(null);
+
+    public Task<DateTimeOffset?> FindFutureCreationAsync(CancellationToken cancellationToken) => Task.FromResult<DateTimeOffset?>(null);
+}
