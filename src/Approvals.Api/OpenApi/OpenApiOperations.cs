@@ -153,7 +153,7 @@ internal static class OpenApiOperations
 
         yield return new HeaderParameter("Idempotency-Key", "1 to 255 visible ASCII characters. Retries with the same key take effect once.");
         if (route.StartsWith("/api/approvals/{id}", StringComparison.Ordinal))
-            yield return new HeaderParameter("If-Match", "The expected version of the approval, in quotes.");
+            yield return new HeaderParameter("If-Match", "The expected version, in quotes.");
     }
 
     private static IEnumerable<ErrorKind> KindsOf(string route, string? method)

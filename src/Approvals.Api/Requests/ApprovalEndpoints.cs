@@ -28,7 +28,7 @@ internal static class ApprovalEndpoints
             .WithResponseHeader("201", "Location", "The URL of the approval.").WithResponseHeader("200", "Location", "The URL of the approval.")
             .ProducesProblem(ErrorKind.Superseded)
             .WithQuery("untilCollected", "If true, the Idempotency-Key returns the same request until its decision is collected. After that, the key creates a new request.")
-            .WithQuery("continues", "The ID of this run's previous request. Nothing is created if its concurrency group has a newer run.");
+            .WithQuery("continues", "The ID of this run's previous request. Returns 409 if a newer run has asked.");
         approvals.MapPost("/preview", Preview).WithName("PreviewRequest")
             .WithSummary("Shows who would be asked for a create request, or why it would be decided immediately. Nothing is stored or sent.")
             .WithQuery(PreviewRequest.SampleClaimsName, "A JSON object to use as the claims of a workload. Requires the operator role.")
