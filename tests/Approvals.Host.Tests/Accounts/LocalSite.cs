@@ -33,12 +33,17 @@ internal sealed class LocalSite(BrowserTestHost host) : IAsyncDisposable
         "Production", provider == "sqlite" ? settings : [("Database:Provider", provider), ("Database:ConnectionString", await PreparedDatabase.OnPostgresAsync()), .. settings]));
 
     /// <summary>Starts a server that sends its emails to the mailbox.</summary>
-    public static async Task<LocalSite> StartAsync(string provider, Mailbox mailbox, params (string Key, string Value)[] settings)
+    public static Task<LocalSite> StartAsync(string provider, Mailbox mailbox, params (string Key, string Value)[] settings) =>
+        StartAsync(provider, mailbox, _ => { }, settings);
+
+    public static async Task<LocalSite> StartAsync(
+        string provider, Mailbox mailbox, Action<IServiceCollection> changeServices, params (string Key, string Value)[] settings)
     {
         List<(string, string)> all = [("PublicUrl", PublicUrl), ("Channels:Email:Host", "127.0.0.1"), .. settings];
         if (provider != "sqlite")
             all.AddRange([("Database:Provider", provider), ("Database:ConnectionString", await PreparedDatabase.OnPostgresAsync())]);
-        return new(BrowserTestHost.StartIn("Production", services => services.AddSingleton<IMailTransport>(mailbox), [.. all]));
+        return new(BrowserTestHost.StartIn(
+            "Production", services => changeServices(services.AddSingleton<IMailTransport>(mailbox)), [.. all]));
     }
 
     public static Task<BrowserResponse> ForgotAsync(BrowserClient browser, string name) =>

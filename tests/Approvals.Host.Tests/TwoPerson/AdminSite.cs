@@ -2,6 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Approvals.Host.Tests.Accounts;
 using Approvals.Host.Tests.Browser.Support;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Host.Tests.TwoPerson;
 
@@ -17,11 +18,14 @@ public sealed class AdminSite : IAsyncLifetime
 
     internal Mailbox Mailbox { get; } = new();
 
+    internal Action<IServiceCollection> ChangeServices { get; init; } = _ => { };
+
     internal LocalSite Site { get; private set; } = null!;
 
     public async Task InitializeAsync() => Site = await LocalSite.StartAsync(
         "sqlite",
         Mailbox,
+        ChangeServices,
         ("Approvals:Admin:Approvers", "user:olga@example.com,user:sam@example.com,user:sue@example.com,user:uma@example.com"),
         ("Channels:Email:ConfirmLinks", "true"),
         ("RateLimits:PermitsPerMinute", "0"));

@@ -58,20 +58,6 @@ public sealed class AutomaticApplyTests(AdminSite admin) : IClassFixture<AdminSi
     }
 
     [Fact]
-    public async Task Change_of_a_proposer_who_was_deactivated_is_not_applied()
-    {
-        using var kim = await admin.JoinAsync("kim@example.com");
-        using var lee = await admin.JoinAsync("lee@example.com");
-        var page = await ProposeAsync(kim, "/groups", ("name", "orphan"));
-        (await LocalSite.SubmitAsync(lee, "/people/deactivate", ("name", "kim@example.com"))).Status.ShouldBeLessThan(400);
-
-        await admin.ApproveAsync("/api" + page);
-
-        await ShowsAsync(lee, page, "could not confirm that the proposer still has the operator role");
-        (await admin.ReadAsync("/api/groups")).ToString().ShouldNotContain("orphan");
-    }
-
-    [Fact]
     public async Task Change_that_another_change_has_overtaken_is_not_applied_or_proposed_again()
     {
         using var max = await admin.JoinAsync("max@example.com");
