@@ -41,7 +41,7 @@ public sealed class GuideTests(RealService service) : IClassFixture<RealService>
         (await otherPlan.EndAsync()).Exit.ShouldBe(0, otherPlan.Error);
         await ann.ApproveAsync(id);
         (await tampered.EndAsync()).Exit.ShouldBe(14, tampered.Error);
-        tampered.Error.ShouldContain("Changed since the request was created: tfplan.");
+        tampered.Error.ShouldContain("'tfplan' has changed since the request was created.");
         File.Exists(folder.PathOf("deployed")).ShouldBeFalse();
 
         using var intact = Start(steps);
