@@ -104,7 +104,7 @@ public sealed class ApprovalsClient : IApprovalsClient
         CreateApproval request, string key, Guid? continued, CancellationToken cancellationToken) =>
         ChangeAsync(CreateUntilCollectedCall(request, key, continued), cancellationToken);
 
-    /// <param name="continued">The previous request of the same run. Servers before 0.6.0 ignore it.</param>
+    /// <param name="continued">The previous request of the same run. Servers before 0.6.0 refuse it.</param>
     internal static Call CreateUntilCollectedCall(CreateApproval request, string key, Guid? continued = null)
     {
         var continues = continued is null ? "" : $"&continues={continued:D}";

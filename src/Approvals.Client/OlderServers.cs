@@ -49,6 +49,10 @@ internal static class OlderServers
             repeater.SendAsync(Call.Get($"api/approvals/{approval.Id:D}{route}"), ClientJson.Default.Approval, cancellationToken);
     }
 
+    /// <summary>True if a create failed because the server does not know the query parameter <c>continues</c>.</summary>
+    public static bool LacksContinues(ApprovalsException refusal) =>
+        refusal.Code == ErrorCodes.InvalidRequest && refusal.Problem?.Errors?.ContainsKey("continues") == true;
+
     /// <summary>True if a create failed because the server, or the request that has its key, does not know <c>execution</c>.</summary>
     public static bool LacksExecution(ApprovalsException refusal) => refusal.Code switch
     {

@@ -184,17 +184,21 @@ internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateAppr
     private async Task<Approval> CreateUntilCollectedAsync(CreateApproval body, string next, CancellationToken cancellationToken)
     {
         var continued = group is null ? null : run.Scope?.FindContinued?.Invoke(group);
-        for (var attempt = 0; ; attempt++)
+        for (var expiries = 0; ;)
         {
             try
             {
                 // The refusal releases the key. A server older than 0.1.0 needs another one.
-                var suffix = new string('+', Math.Max(0, attempt - 1));
+                var suffix = new string('+', Math.Max(0, expiries - 1));
                 return await client.CreateUntilCollectedAsync(body, next + suffix, continued, cancellationToken).ConfigureAwait(false);
             }
             catch (ApprovalsException late) when (late.Code == ErrorCodes.Expired)
             {
-                // The loop asks again.
+                expiries++;
+            }
+            catch (ApprovalsException unknown) when (continued is not null && OlderServers.LacksContinues(unknown))
+            {
+                continued = null;
             }
         }
     }

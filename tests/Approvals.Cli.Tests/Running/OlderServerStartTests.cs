@@ -35,6 +35,26 @@ public sealed class OlderServerStartTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Gate_in_a_concurrency_group_asks_again()
+    {
+        using var scripts = new RunScripts(service);
+        scripts.Folder.Write("deploy.sh", "true");
+        scripts.Folder.Write("w.json", """
+            {"id":"w","jobs":[{"id":"gate","type":"approval","config":{"title":"Deploy","approvers":["group:ops"],"concurrency":"shop"}},
+              {"id":"deploy","type":"step","dependencies":["gate"],"config":{"run":"sh deploy.sh"}}]}
+            """);
+        using var workflow = scripts.Start("approvals workflow run w.json");
+        var first = await Approver.IdInAsync(workflow);
+
+        scripts.Folder.Write("deploy.sh", "touch deployed");
+        await scripts.Ann.ApproveAsync(first);
+        await scripts.Ann.ApproveAsync(await Approver.NextIdInAsync(workflow, first));
+
+        var run = await workflow.EndAsync();
+        (run.Exit, File.Exists(scripts.Folder.PathOf("deployed"))).ShouldBe((0, true), run.Error);
+    }
+
+    [Fact]
     public async Task Later_job_waits_for_a_freeze_that_began_after_the_first()
     {
         using var scripts = new RunScripts(service);
