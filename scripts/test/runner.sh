@@ -56,7 +56,12 @@ run_project() {
   local verbosity=minimal
   # The soak tests print their percentiles.
   [ "$label" != soak ] || verbosity=detailed
-  env "${settings[@]}" dotnet test "${target[@]}" --nologo --filter "$filter" --logger "trx;LogFileName=$output.trx" --logger "console;verbosity=$verbosity" \
+  # The cluster tests add and remove network interfaces. If another project's Chromium sees that, it aborts its requests with
+  # ERR_NETWORK_CHANGED, even on loopback.
+  local -a isolation=()
+  [ "$name" != Cluster ] || isolation=(unshare --net sh -c 'ip link set lo up && exec "$@"' sh)
+  "${isolation[@]}" env "${settings[@]}" dotnet test "${target[@]}" --nologo --filter "$filter" \
+    --logger "trx;LogFileName=$output.trx" --logger "console;verbosity=$verbosity" \
     --results-directory "$results" "${collector[@]}" >"$output.log" 2>&1 || code=$?
   echo "$code" >"$output.code"
   grep -vE '^(VSTest version|Test run for|Starting test|A total of|Results File|No test matches|$)' "$output.log" || true
