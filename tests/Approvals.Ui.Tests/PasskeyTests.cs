@@ -58,6 +58,7 @@ public sealed class PasskeyTests(PasskeyTests.ProductionSite site) : IClassFixtu
     {
         await person.Page.GetByPlaceholder("Work laptop").FillAsync(name);
         await person.GoAsync(person.Button("Add a passkey"));
+        await Expect(person.Page.Locator("main")).ToContainTextAsync("Passkey added.");
         await Expect(person.Page.Locator("table")).ToContainTextAsync(name);
     }
 
