@@ -36,6 +36,7 @@ internal sealed class OperationReport(CheckedRun run)
         ("starts refused during a freeze", Starts((start, _) => start.Code == "frozen")),
         ("starts refused during another run", Starts((start, _) => start.Code == "in-progress")),
         ("starts refused after a newer run", Starts((start, _) => start.Code == "superseded")),
+        ("old runs that could not ask again", run => run.Creates.Count(creates => creates.Any(create => create.Code == "superseded"))),
         ("dead runs released", Requests(replay => replay.EventsOf("run-released").Any())),
         ("starts that raced a revocation on another node", Starts(RacedRevocation)),
         ("uses refused during a freeze", run => run.History.Operations.Count(operation => operation.Code == "frozen")),

@@ -32,7 +32,8 @@ internal sealed class OrderClient(LoadUsers users, RecordingClient client, Cance
 
         var later = await ApprovedAsync(3);
         var (old, dying, next) = (later[0], later[1], later[2]);
-        await StartAsync(dying);
+        if (await StartAsync(dying))
+            await AskAgainTooLateAsync(old);
         ended[dying.Id] = true;
         await Task.WhenAll(DeployAsync(old), DeployAsync(next));
     }
@@ -72,20 +73,33 @@ internal sealed class OrderClient(LoadUsers users, RecordingClient client, Cance
         while (approved.Count < count)
         {
             var requester = users.Requesters[approved.Count % 2];
-            var label = NewLabel();
-            var context = new { label, policy = Policy, order = Policy };
-            var create = await SendAsync(new RecordedRequest(Verb.Create, requester, HttpMethod.Post, "/api/approvals")
-            {
-                Key = label,
-                Argument = label,
-                Body = new { title = "Load " + label, policy = Policy, concurrency = Policy, context },
-            });
+            // None of these requests has started, so each requester may continue its previous one.
+            var create = await SendAsync(CreationOf(requester, approved.FindLast(earlier => earlier.By == requester)));
             var id = create.Approval ?? throw new InvalidOperationException($"{create} was refused with {create.Code}.");
             await SendAsync(On(Verb.Approve, new Deployment(id, users.Team(0)[0]), "approve"));
             approved.Add(new Deployment(id, requester));
         }
 
         return approved;
+    }
+
+    private async Task AskAgainTooLateAsync(Deployment superseded)
+    {
+        var create = await SendAsync(CreationOf(superseded.By, superseded) with { Approval = superseded.Id });
+        create.Code.ShouldBe("superseded", $"{create} continued {superseded.Id} after a newer run had started.");
+    }
+
+    private RecordedRequest CreationOf(Person requester, Deployment? continued)
+    {
+        var label = NewLabel();
+        var context = new { label, policy = Policy, order = Policy };
+        var query = continued is null ? "" : $"?continues={continued.Id:D}";
+        return new RecordedRequest(Verb.Create, requester, HttpMethod.Post, "/api/approvals" + query)
+        {
+            Key = label,
+            Argument = label,
+            Body = new { title = "Load " + label, policy = Policy, concurrency = Policy, context },
+        };
     }
 
     private Task<Operation> PutPolicyAsync() =>
