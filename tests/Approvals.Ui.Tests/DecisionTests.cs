@@ -279,7 +279,7 @@ public sealed class DecisionTests(BrowserTestSite site)
         var id = await site.AskAsync(TwoStages("user:pit@example.com", "user:uwe@example.com"));
         await using var pit = await Person.SignInAsync(site, "pit@example.com", new() { JavaScriptEnabled = false }, path: $"/approvals/{id}/approve");
         await site.ApproveAsync(id, "uwe@example.com");
-        var answer = await pit.Page.RunAndWaitForResponseAsync(() => pit.Button("Confirm").ClickAsync(), response => response.Request.Method == "POST");
+        var answer = await pit.Page.RunAndWaitForResponseAsync(() => pit.Button("Confirm").ClickAsync(), FormResponse.Matches);
         answer.Status.ShouldBe(412);
         await Expect(pit.Page.GetByRole(AriaRole.Alert)).ToContainTextAsync("“second”");
         await pit.Button("Confirm").ClickAsync();

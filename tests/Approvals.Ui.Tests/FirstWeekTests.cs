@@ -206,7 +206,7 @@ public sealed class FirstWeekTests(SqliteTestSite site) : IAsyncLifetime
     {
         await approver.GotoAsync(request);
         await ClickAsync(approver, "Approve");
-        await approver.RunAndWaitForResponseAsync(() => ClickAsync(approver, "Confirm"), response => response.Request.Method == "POST");
+        await approver.RunAndWaitForResponseAsync(() => ClickAsync(approver, "Confirm"), FormResponse.Matches);
     }
 
     /// <summary>Takes the first email to this address that contains the text.</summary>

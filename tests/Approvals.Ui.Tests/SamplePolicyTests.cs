@@ -80,7 +80,7 @@ public sealed class SamplePolicyTests(SqliteTestSite site)
             await Expect(voter.Page.Locator("#request")).ToContainTextAsync(text);
             if (Environment.GetEnvironmentVariable("APPROVALS_SCREENSHOTS") is { } directory)
                 await voter.Page.ScreenshotAsync(new() { Path = Path.Combine(directory, $"sample-{policy}-{name}.png") });
-            await voter.Page.RunAndWaitForResponseAsync(voter.ApproveAsync, response => response.Request.Method == "POST");
+            await voter.Page.RunAndWaitForResponseAsync(voter.ApproveAsync, FormResponse.Matches);
         }
 
         (await StatusAsync()).ShouldBe("approved", policy);

@@ -212,7 +212,7 @@ public sealed class SecondPolicyTests(SqliteTestSite site) : IAsyncLifetime, IDi
     }
 
     private static Task<IResponse> PostAsync(IPage page, string button) =>
-        page.RunAndWaitForResponseAsync(() => ClickAsync(page, button), response => response.Request.Method == "POST");
+        page.RunAndWaitForResponseAsync(() => ClickAsync(page, button), FormResponse.Matches);
 
     private static Task ClickAsync(IPage page, string button) => Button(page, button).ClickAsync();
 
