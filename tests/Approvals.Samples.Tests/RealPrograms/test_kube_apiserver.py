@@ -25,7 +25,7 @@ def example(language):
 
 
 def send(method, path, token, data=None, headers=None):
-    """Returns the service's status, content type and body."""
+    """Returns the service's status, headers and body."""
     headers = {**(headers or {}), "Authorization": "Bearer " + token}
     request = urllib.request.Request(URL + path, data, headers, method=method)
     try:
@@ -33,8 +33,7 @@ def send(method, path, token, data=None, headers=None):
     except urllib.error.HTTPError as error:
         response = error
     with response:
-        content_type = response.headers["Content-Type"]
-        return response.status, content_type, response.read()
+        return response.status, response.headers, response.read()
 
 
 def status_of(path, token, method="GET"):
@@ -54,14 +53,15 @@ class ShortPolls(http.server.BaseHTTPRequestHandler):
             for name in ("Content-Type", "Idempotency-Key")
             if name in self.headers
         }
-        status, content_type, body = send(
+        status, response_headers, body = send(
             self.command, path, token, self.read_body(), headers
         )
         if "/decision" in path and status < 300:
             self.accepted.add(token)
         self.send_response(status)
-        if content_type:
-            self.send_header("Content-Type", content_type)
+        for name in ("Content-Type", "Approval-Status"):
+            if name in response_headers:
+                self.send_header(name, response_headers[name])
         self.send_header("Content-Length", str(len(body)))
         self.end_headers()
         self.wfile.write(body)
