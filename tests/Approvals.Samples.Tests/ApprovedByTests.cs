@@ -24,7 +24,8 @@ public sealed class ApprovedByTests(LiveService service)
         ];
         await service.PutPolicyAsync("silence", new { stages, timeoutAction = "approve", timeoutMs = 600_000 });
         await using var run = Sample.Start(
-            service, program, [.. arguments, "sh", "-c", "echo \"<$APPROVALS_APPROVED_BY>\""], ("APPROVAL_POLICY", "silence"));
+            service, program, [.. arguments, "sh", "-c", "echo \"<$APPROVALS_APPROVED_BY>\""],
+            ("APPROVAL_POLICY", "silence"), ("APPROVERS", ""));
         var id = (await run.AskedAsync())[0];
 
         foreach (var voter in Voters)
