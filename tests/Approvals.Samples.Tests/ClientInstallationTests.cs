@@ -44,9 +44,10 @@ public sealed class ClientInstallationTests(LiveService service)
                 ("DOTNET_NOLOGO", "1"), ("MSBUILDDISABLENODEREUSE", "1"), ("UseSharedCompilation", "false"));
             (await build.ExitAsync(within: TimeSpan.FromMinutes(10))).ShouldBe(0, build.Output);
             await using var run = Sample.Start(service, "dotnet", [Path.Combine(folder, "built/project.dll")]);
+            var id = (await run.AskedAsync())[0];
             await service.ApproveAsync("Deploy build 4711");
             (await run.ExitAsync()).ShouldBe(0, run.Output);
-            run.Output.ShouldBe("Deploying\n");
+            run.Output.ShouldBe($"Waiting for {service.Url}/approvals/{id}\nDeploying\n");
         }
         finally
         {
