@@ -6,7 +6,7 @@ internal static class NSwagUser
     public static async Task<Guid> RunAsync(HttpClient requester, HttpClient approver)
     {
         var client = new Client(requester);
-        var created = await client.CreateAsync(untilCollected: true, "nswag", new CreateApprovalRequest
+        var created = await client.CreateAsync(untilCollected: true, continues: null, "nswag", new CreateApprovalRequest
         {
             Title = "Deploy",
             Priority = Priority.High,
@@ -24,7 +24,7 @@ internal static class NSwagUser
         (await client.AuditAsync(created.Id)).Items.Count.ShouldBe(5);
 
         var tomorrow = DateTimeOffset.UtcNow.AddDays(1).ToString("O");
-        var planned = await client.CreateAsync(null, null, new() { Title = "Later", Policy = "deploy", NotBefore = tomorrow });
+        var planned = await client.CreateAsync(null, null, null, new() { Title = "Later", Policy = "deploy", NotBefore = tomorrow });
         planned.Hold.Kind.ShouldBe("start-time");
         return created.Id;
     }
