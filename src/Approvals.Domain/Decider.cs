@@ -68,11 +68,21 @@ public static class Decider
             TimerRules.ApplyDue(context);
         // The release comes last, so that an objection or cancellation that arrives before it still takes effect.
         HoldRules.Release(context);
-        // A new approval must be committed before its own deadline, because otherwise people would be asked too late. The entity decides a create
-        // again that was delayed for so long.
-        if (command is ApprovalCommand.Create)
-            context.NotAfter = LatestCommitOf(context, approval);
+        if (approval is null)
+            context.NotAfter = LatestCreationOf(context);
         return context.Conclude(result.Refusal);
+    }
+
+    /// <summary>
+    /// A new approval must be committed before its first timer is due, because no node can run a timer that is not stored yet.
+    /// If the commit comes later, the entity decides the command again, and the timers count from then.
+    /// </summary>
+    private static DateTimeOffset? LatestCreationOf(DecisionContext context)
+    {
+        if (ApprovalTimers.Upcoming(context.Approval) is not [var first, ..])
+            return null;
+        var earliest = context.Now + LongestCommit;
+        return first.At > earliest ? first.At : earliest;
     }
 
     /// <summary>

@@ -222,6 +222,19 @@ public sealed class DeadlineTests
     }
 
     [Fact]
+    public async Task Create_that_reaches_the_database_after_its_escalation_was_due_counts_from_then()
+    {
+        await using var node = new Node(journal, time);
+        await node.Created();
+        var request = Some.Request(timeoutMs: 60_000) with { Escalation = [new EscalationLevel(1_000, [Some.Bob.Self])] };
+        journal.ClockOffset = TimeSpan.FromSeconds(2.5);
+
+        var id = await node.Created(Some.Create(request));
+
+        journal.Stored(id)!.CreatedAt.ShouldBe(time.GetUtcNow() + journal.ClockOffset);
+    }
+
+    [Fact]
     public async Task Deadlines_fire_in_time_only_on_the_node_that_hosts_their_shard()
     {
         var (here, there) = await TwoPassiveApprovals();

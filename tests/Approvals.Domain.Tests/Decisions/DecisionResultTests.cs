@@ -14,6 +14,18 @@ public sealed class DecisionResultTests
     public void Create_is_valid_only_before_its_deadline() => ShouldHaveBounds(Given().When(Create(Request())), null, At(60));
 
     [Fact]
+    public void Create_is_valid_only_before_its_first_escalation() =>
+        ShouldHaveBounds(Given().When(Create(Request(escalation: [Level(15, Dora.Self)]))), null, At(15));
+
+    [Fact]
+    public void Create_is_valid_only_before_its_first_reminder() =>
+        ShouldHaveBounds(Given().When(Create(Request() with { RemindBeforeMs = [300_000] })), null, At(55));
+
+    [Fact]
+    public void Create_with_an_escalation_that_a_commit_may_exceed_leaves_time_for_the_commit() =>
+        ShouldHaveBounds(Given().When(Create(Request(escalation: [new(1, [Dora.Self])]))), null, Start.AddSeconds(2));
+
+    [Fact]
     public void Vote_is_valid_only_before_the_deadline() => ShouldHaveBounds(Given(Requested(quorum: 2)).When(Approve(Ann)), null, At(60));
 
     [Fact]
