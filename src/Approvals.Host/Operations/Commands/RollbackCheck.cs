@@ -8,7 +8,8 @@ internal static class RollbackCheck
     private const string Part = "rollback";
 
     /// <summary>The previous release ignores the order of starts, and cannot read the events "started" and "run-released".</summary>
-    private const string Limits = "It accepts superseded approvals that have not expired, so revoke them first. "
+    private const string Limits = "It accepts superseded approvals that have not expired, so revoke them first, "
+        + "including automatic approvals. Also cancel pending requests whose page says they can't start. "
         + "For a request that this version started, it cannot show the whole timeline, rebuild, "
         + "carry the start over in a restore, export evidence of an override, or export or erase a person";
 
