@@ -34,9 +34,12 @@ internal sealed class EvidenceRead
         var answer = new Answered(this) { Group = group };
         if (state.Ready is { } ready)
             return answer with { Withdrawal = await FindWithdrawalAsync(state.Id, ready, services.Reads) };
-        if (NeedsSilence(state, services, now))
-            return answer with { Silence = await services.Silence!.ReadAsync(state, CancellationToken.None) };
-        return answer;
+        if (!NeedsSilence(state, services, now))
+            return answer;
+
+        // The reader queues its calls. A call that the entity no longer waits for must not delay the retry.
+        using var timeout = new CancellationTokenSource(services.Options.AppendTimeout);
+        return answer with { Silence = await services.Silence!.ReadAsync(state, timeout.Token) };
     }
 
     private static async Task<ApprovalCommand?> FindWithdrawalAsync(Guid id, ReadyState ready, StateReads reads)

@@ -13,32 +13,39 @@ public sealed class AskedApprovers(
     /// <summary>A request can exclude its requester, its initiator, ten more starters and the owner of its key.</summary>
     private const int MostExcluded = 13;
 
+    private const int MaxConcurrentGroups = 4;
+
     /// <summary>True if tokens can name groups, and no directory lists their members.</summary>
     public bool HasUnlistedMembers => sources is { AcceptsTokens: true, HasDirectory: false };
 
+    /// <param name="circumstances">The rest of the evidence, which is read concurrently.</param>
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
     public async Task<SilenceEvidence> AddToAsync(
-        SilenceEvidence evidence, Approval approval, FinalPeriod period, CancellationToken cancellationToken)
+        Task<SilenceEvidence> circumstances, Approval approval, FinalPeriod period, CancellationToken cancellationToken)
     {
         var rules = approval.OpenStage.Rules;
         var asked = rules.SelectMany(rule => rule.From)
             .Concat(approval.Request.Escalation.SelectMany(level => level.To))
             .Union(approval.Delegations.Where(delegation => delegation.IsActive).Select(delegation => delegation.To))
             .ToList();
-        var users = await members.FindAsync(asked, cancellationToken);
-        var found = users.Values.ToList();
         List<Principal?> groups = [.. asked.Where(name => name.Kind == PrincipalKind.Group)];
         if (rules.Any(rule => rule.IsAnyone))
             groups.Add(null);
         var enough = SilenceRule.MostApprovals(approval.Request) + approval.Votes.Count + approval.Delegations.Count + MostExcluded;
-        foreach (var group in groups)
-            found.AddRange(await ListAsync(group, enough, member => evidence.WasPresent(member.ToCaller(), period), cancellationToken));
 
+        var namedUsers = members.FindAsync(asked, cancellationToken);
+        var groupMembers = ListGroupsAsync(groups, enough, circumstances, period, cancellationToken);
+        var services = keys.ReadAsync(period.End, cancellationToken);
+        await Task.WhenAll(circumstances, namedUsers, groupMembers, services);
+
+        var evidence = await circumstances;
+        var users = await namedUsers;
+        List<Member> found = [.. users.Values, .. await groupMembers];
         var hasOpenSignIn = sources.AcceptsTokens;
         var absent = asked.Where(name => !users.ContainsKey(name) && !found.Exists(member => member.Groups.Contains(name)));
         return evidence with
         {
-            People = [.. found.Where(CanVote).Select(CallerOf), .. await keys.ReadAsync(period.End, cancellationToken)],
+            People = [.. found.Where(CanVote).Select(CallerOf), .. await services],
             HasOpenSignIn = hasOpenSignIn,
             NeverKnown = hasOpenSignIn && approval.Request.Policy is null ? await FindNeverKnownAsync(absent, cancellationToken) : [],
         };
@@ -48,16 +55,30 @@ public sealed class AskedApprovers(
 
     private static Caller CallerOf(Member member) => member.ToCaller() with { Roles = member.Roles | Roles.Approver };
 
+    private async Task<List<Member>> ListGroupsAsync(
+        List<Principal?> groups, int enough, Task<SilenceEvidence> circumstances, FinalPeriod period, CancellationToken cancellationToken)
+    {
+        List<Member> present = [];
+        foreach (var batch in groups.Chunk(MaxConcurrentGroups))
+        {
+            var lists = await Task.WhenAll(batch.Select(group => ListAsync(group, enough, circumstances, period, cancellationToken)));
+            present.AddRange(lists.SelectMany(list => list));
+        }
+
+        return present;
+    }
+
     /// <summary>Reads a group only until it has enough members whose silence counts.</summary>
     private async Task<List<Member>> ListAsync(
-        Principal? group, int enough, Func<Member, bool> isPresent, CancellationToken cancellationToken)
+        Principal? group, int enough, Task<SilenceEvidence> circumstances, FinalPeriod period, CancellationToken cancellationToken)
     {
         List<Member> present = [];
         Principal? after = null;
         for (var size = enough; present.Count < enough; size *= 2)
         {
             var page = await members.ListMembersAsync(group, after, size, cancellationToken);
-            present.AddRange(page.Where(member => CanVote(member) && isPresent(member)));
+            var evidence = await circumstances;
+            present.AddRange(page.Where(member => CanVote(member) && evidence.WasPresent(member.ToCaller(), period)));
             if (page.Count < size)
                 break;
             after = page[^1].Name;

@@ -54,7 +54,7 @@ public sealed class PolicyTimeoutCheck(
     private async Task<SilenceEvidence> ReadEvidenceAsync(NamedPolicy policy, TimeoutTrial trial, CancellationToken cancellationToken)
     {
         var approval = trial.Approval;
-        var undisturbed = new SilenceEvidence { AvailableSince = DateTimeOffset.MinValue };
+        var undisturbed = Task.FromResult(new SilenceEvidence { AvailableSince = DateTimeOffset.MinValue });
         var evidence = await approvers.AddToAsync(undisturbed, approval, FinalPeriod.Of(approval, approval.UpdatedAt), cancellationToken);
         if (!approvers.HasUnlistedMembers || await localGroups.AnyAsync(cancellationToken))
             return evidence;

@@ -3,6 +3,7 @@ using Approvals.Application.Cluster;
 using Approvals.Application.Reading;
 using Approvals.Application.Timers;
 using Approvals.Domain;
+using Approvals.Domain.Principals;
 using Approvals.Domain.Silence;
 
 namespace Approvals.Application.Silence;
@@ -13,10 +14,25 @@ namespace Approvals.Application.Silence;
 /// </summary>
 public sealed class SilenceEvidenceReader(
     AskedApprovers approvers, ISilenceStore store, IRelatedRequests history, ServerAvailability server, IOlderVersions older,
-    AccessCache access, DatabaseClock clock) : ISilenceEvidenceReader
+    AccessCache access, DatabaseClock clock) : ISilenceEvidenceReader, IDisposable
 {
-    public Task<SilenceEvidence> ReadAsync(Approval approval, CancellationToken cancellationToken) =>
-        ReadAsync(approval, isForecast: false, cancellationToken);
+    /// <summary>Many deadlines at once must leave database connections for votes.</summary>
+    public const int MaxConcurrentDeadlines = 24;
+
+    private readonly SemaphoreSlim deadlines = new(MaxConcurrentDeadlines);
+
+    public async Task<SilenceEvidence> ReadAsync(Approval approval, CancellationToken cancellationToken)
+    {
+        await deadlines.WaitAsync(cancellationToken);
+        try
+        {
+            return await ReadAsync(approval, isForecast: false, cancellationToken);
+        }
+        finally
+        {
+            deadlines.Release();
+        }
+    }
 
     /// <summary>What the deadline would do if nothing changed.</summary>
     /// <returns>Null unless the request is pending and its deadline treats silence as consent.</returns>
@@ -29,21 +45,38 @@ public sealed class SilenceEvidenceReader(
         return SilenceRule.Evaluate(approval, await ReadAsync(approval, isForecast: true, cancellationToken), clock.Now);
     }
 
-    private async Task<SilenceEvidence> ReadAsync(Approval approval, bool isForecast, CancellationToken cancellationToken)
+    public void Dispose() => deadlines.Dispose();
+
+    /// <summary>
+    /// The queries run concurrently. On a busy node each answer waits for a thread, so a sequence of queries would delay the deadline.
+    /// </summary>
+    private Task<SilenceEvidence> ReadAsync(Approval approval, bool isForecast, CancellationToken cancellationToken)
     {
         var period = FinalPeriod.Of(approval, clock.Now);
+        var circumstances = ReadCircumstancesAsync(approval, period, isForecast, cancellationToken);
+        return approvers.AddToAsync(circumstances, approval, period, cancellationToken);
+    }
+
+    private async Task<SilenceEvidence> ReadCircumstancesAsync(
+        Approval approval, FinalPeriod period, bool isForecast, CancellationToken cancellationToken)
+    {
         var hasNextStage = approval.Stage + 1 < approval.Request.Stages.Count;
-        var evidence = new SilenceEvidence
+        var availableSince = server.ReadSinceAsync(cancellationToken);
+        var changes = store.ReadChangesAsync(period.Start, cancellationToken);
+        var restore = history.FindRestoreAsync(approval, cancellationToken);
+        var hasOlderNode = hasNextStage ? older.IsOneRunningAsync(NewFeature.SilentStages, cancellationToken) : Task.FromResult(false);
+        var reachedGroups = approvers.HasUnlistedMembers
+            ? store.FindReachedGroupsAsync(approval, withPending: isForecast, cancellationToken)
+            : Task.FromResult<IReadOnlyList<Principal>>([]);
+        await Task.WhenAll(availableSince, changes, restore, hasOlderNode, reachedGroups);
+        return new SilenceEvidence
         {
-            AvailableSince = await server.ReadSinceAsync(cancellationToken),
-            Changes = await store.ReadChangesAsync(period.Start, cancellationToken),
+            AvailableSince = await availableSince,
+            Changes = await changes,
             Absences = access.GetOutOfOffice().Periods,
-            MayHaveLostVotes = await history.FindRestoreAsync(approval, cancellationToken) is not null,
-            HasOlderNode = hasNextStage && await older.IsOneRunningAsync(NewFeature.SilentStages, cancellationToken),
+            MayHaveLostVotes = await restore is not null,
+            HasOlderNode = await hasOlderNode,
+            ReachedGroups = await reachedGroups,
         };
-        evidence = await approvers.AddToAsync(evidence, approval, period, cancellationToken);
-        return approvers.HasUnlistedMembers
-            ? evidence with { ReachedGroups = await store.FindReachedGroupsAsync(approval, withPending: isForecast, cancellationToken) }
-            : evidence;
     }
 }
