@@ -56,8 +56,7 @@ run_project() {
   local verbosity=minimal
   # The soak tests print their percentiles.
   [ "$label" != soak ] || verbosity=detailed
-  # The cluster tests add and remove network interfaces. If another project's Chromium sees that, it aborts its requests with
-  # ERR_NETWORK_CHANGED, even on loopback.
+  # The cluster tests add and remove network interfaces. Their own namespace hides that from the other programs on this machine.
   local -a isolation=()
   [ "$name" != Cluster ] || isolation=(unshare --net sh -c 'ip link set lo up && exec "$@"' sh)
   "${isolation[@]}" env "${settings[@]}" dotnet test "${target[@]}" --nologo --filter "$filter" \
@@ -84,6 +83,7 @@ count() {
 }
 
 # run_projects LABEL FILTER SLOTS NAME...: runs the projects in order, at most SLOTS at a time.
+# The cluster tests run alone, because their nodes keep the real time limits. Beside another project, they miss heartbeats.
 run_projects() {
   local label=$1 filter=$2 slots=$3 name
   shift 3
@@ -91,6 +91,11 @@ run_projects() {
   mkdir -p "$results"
   rm -f "$results/$label"-*
   for name in "$@"; do
+    if [ "$name" = Cluster ]; then
+      wait
+      run_project "$label" "$filter" "$name"
+      continue
+    fi
     while [ "$(jobs -rp | wc -l)" -ge "$slots" ]; do wait -n || true; done
     run_project "$label" "$filter" "$name" &
   done
