@@ -129,7 +129,7 @@ internal sealed class ClusterDiscovery : ReceiveActor, IWithTimers
         Receive<Tick>(_ =>
         {
             joining.OnTick();
-            heartbeats.Send();
+            heartbeats.OnTick();
         });
         Receive<Status.Failure>(OnQueryFailed);
         Receive<Left>(_ => heartbeats.MoveTo(NodeState.Leaving));

@@ -18,12 +18,17 @@ internal sealed class NodeHeartbeats(
     /// <summary>The last heartbeat of a stopping node may take this long, so that it does not delay the stop.</summary>
     private static readonly TimeSpan LastHeartbeatLimit = TimeSpan.FromSeconds(2);
 
+    /// <summary>A query that runs this long suggests that the database hangs, well before other calls time out.</summary>
+    private static readonly TimeSpan OverdueAfter = TimeSpan.FromSeconds(1.5);
+
     private static readonly TimeSpan Never = TimeSpan.FromDays(3650);
 
     private readonly ClockOffset offset = new(log);
+    private readonly SpareThreads spareThreads = new();
     private NodeState state = NodeState.Joining;
     private QueryState query = QueryState.Idle;
     private long answersSince = time.GetTimestamp();
+    private long queryStarted;
     private bool isRegistered;
     private bool hasFailed;
 
@@ -56,10 +61,20 @@ internal sealed class NodeHeartbeats(
     /// <summary>After a database outage, live nodes look as old as dead ones, so no row is deleted until they have written.</summary>
     private TimeSpan ForgetAfter => AnsweringFor < Node.DefaultUpLimit ? Never : thisNode.ForgetAfter;
 
+    private bool IsQueryRunning => query is QueryState.Running or QueryState.RunningWithNextDue;
+
+    /// <summary>Sends the periodic heartbeat, and prepares for a hanging database if the previous query is overdue.</summary>
+    public void OnTick()
+    {
+        if (IsQueryRunning && time.GetElapsedTime(queryStarted) > OverdueAfter)
+            spareThreads.Reserve();
+        Send();
+    }
+
     /// <summary>Sends a heartbeat immediately, or after the answer to the running query.</summary>
     public void Send()
     {
-        if (query is QueryState.Running or QueryState.RunningWithNextDue)
+        if (IsQueryRunning)
             query = QueryState.RunningWithNextDue;
         else if (isRegistered)
             Start(() => directory.HeartbeatAsync(HeartbeatOf(state), ClusterId, ForgetAfter, CancellationToken.None));
@@ -90,6 +105,7 @@ internal sealed class NodeHeartbeats(
 
     public void OnAnswered(Answered answer)
     {
+        spareThreads.Release();
         offset.Measure(answer.AskedAt, answer.RoundTrip, answer.View.DatabaseTime);
         var isLate = answer.RoundTrip > thisNode.NodeTimeout / 2;
         if (!isRegistered || hasFailed || isLate)
@@ -128,13 +144,18 @@ internal sealed class NodeHeartbeats(
         }
     }
 
-    public void Dispose() => offset.Dispose();
+    public void Dispose()
+    {
+        spareThreads.Release();
+        offset.Dispose();
+    }
 
     private void Start(Func<Task<DirectoryView>> call)
     {
         query = QueryState.Running;
         var askedAt = time.GetUtcNow();
         var started = time.GetTimestamp();
+        queryStarted = started;
         _ = call().PipeTo(owner, success: view => new Answered(view, askedAt, time.GetElapsedTime(started)));
     }
 
