@@ -12,6 +12,7 @@ using Approvals.Web.Components;
 using Approvals.Web.ConfirmLinks;
 using Approvals.Web.Deliveries;
 using Approvals.Web.Desk;
+using Approvals.Web.Downloads;
 using Approvals.Web.Freezes;
 using Approvals.Web.Groups;
 using Approvals.Web.Guards;
@@ -43,6 +44,7 @@ public static class UiSetup
     {
         services.AddRazorComponents();
         services.AddSingleton<AssetStore>();
+        services.AddSingleton(CliFiles.OfServer());
         services.AddSingleton<Confirmation>();
         services.AddSingleton<ReviewReader>();
         services.AddSingleton<DeskReader>();
@@ -82,6 +84,7 @@ public static class UiSetup
         });
         app.MapGet("/assets/{name}", Serve).ExcludeFromDescription();
         app.MapGuide();
+        app.MapDownloads();
         var pages = app.MapPages().AddEndpointFilter(ReauthenticationPages.AskIfRequiredAsync);
         pages.MapReauthentication();
         pages.MapInbox();

@@ -64,8 +64,8 @@ public static class RateLimits
     }
 
     /// <summary>
-    /// Counts all calls of the API, all requests that change something, the polls of embedded cards, and the links in mails, because strangers can cause
-    /// reads of the database there. Other reads of pages are not limited.
+    /// Counts API calls, writes, the polls of embedded cards, email links and downloads, because strangers can cause database reads or
+    /// large transfers there. Other page reads are not limited.
     /// </summary>
     private static bool IsCounted(HttpContext context)
     {
@@ -75,6 +75,7 @@ public static class RateLimits
             return false;
         return context.Features.Get<WarmUpMark>() is null
             && (request.IsApiCall() || request.Path.StartsWithSegments("/embed/changes", StringComparison.OrdinalIgnoreCase)
+                || request.Path.StartsWithSegments("/download", StringComparison.OrdinalIgnoreCase)
                 || request.Path.StartsWithSegments("/r", StringComparison.OrdinalIgnoreCase) || !request.IsRead());
     }
 }
