@@ -10,17 +10,23 @@ internal sealed class PeopleReader(IPeopleList list, PersonDirectory directory, 
 {
     private const int PageSize = 50;
 
-    public async Task<PeopleTableModel> ReadAsync(HttpContext context)
+    public Task<PeopleTableModel> ReadAsync(HttpContext context)
     {
         var search = context.Request.Query["q"].ToString().Trim();
         var after = Principal.TryParse(context.Request.Query["after"], out var last) ? last.Text : "";
+        return ReadAsync(search, after, context.RequestAborted);
+    }
+
+    /// <param name="after">The last name of the previous page, or an empty string.</param>
+    public async Task<PeopleTableModel> ReadAsync(string search, string after, CancellationToken cancellationToken)
+    {
         // Names are stored folded, and text that is not a valid name matches none.
-        var found = search.Length == 0 ? await list.ListAsync("", after, PageSize + 1, context.RequestAborted)
-            : Principal.TryParse("user:" + search, out var folded) ? await list.ListAsync(folded.Name, after, PageSize + 1, context.RequestAborted)
+        var found = search.Length == 0 ? await list.ListAsync("", after, PageSize + 1, cancellationToken)
+            : Principal.TryParse("user:" + search, out var folded) ? await list.ListAsync(folded.Name, after, PageSize + 1, cancellationToken)
             : [];
         var rows = new List<PersonRow>();
         foreach (var person in found.Take(PageSize))
-            rows.Add(await RowOfAsync(person, context.RequestAborted));
+            rows.Add(await RowOfAsync(person, cancellationToken));
         var next = found.Count > PageSize ? "/people" + QueryString.Create("after", rows[^1].Person.Name.Text).Add("q", search) : null;
         var first = after.Length == 0 ? null : "/people" + QueryString.Create("q", search);
         return new PeopleTableModel(rows, search, next, time.GetUtcNow()) { First = first };

@@ -7,6 +7,11 @@ namespace Approvals.Web.Setup;
 /// <param name="Url">The URL at which the CLI reaches the server.</param>
 public sealed record ChecklistModel(SetupProgress Progress, IReadOnlyList<string> Channels, string Url)
 {
+    public required TeamLogins People { get; init; }
+
+    /// <summary>True if only this machine can use the URL.</summary>
+    public bool IsLoopback => new Uri(Url).IsLoopback;
+
     /// <summary>Null until a policy lists a service.</summary>
     public Pipeline? Pipeline { get; init; }
 

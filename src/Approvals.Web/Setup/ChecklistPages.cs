@@ -11,6 +11,7 @@ using Approvals.Domain.Requests;
 using Approvals.Http.Addresses;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
+using Approvals.Web.Accounts;
 using Approvals.Web.Errors;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
@@ -79,6 +80,14 @@ internal static class ChecklistPages
     private static Task<Pipeline?> ReadPipelineAsync(HttpContext context) =>
         context.RequestServices.GetRequiredService<PipelineReader>().ReadAsync(context.Person().Name, context.RequestAborted);
 
+    private static async Task<TeamLogins> ReadLoginsAsync(HttpContext context)
+    {
+        var page = await context.RequestServices.GetRequiredService<PeopleReader>().ReadAsync("", after: "", context.RequestAborted);
+        var people = page.Rows.Where(row => row.Status != AccountStatus.Deactivated).Select(row => row.Person).ToList();
+        var missing = people.Where(person => person.Logins.Count == 0).Select(person => person.Name).ToList();
+        return new TeamLogins(missing, HasAnyLogin: missing.Count < people.Count);
+    }
+
     private static async Task<ChecklistModel> ReadStepsAsync(HttpContext context, SetupProgress progress)
     {
         var services = context.RequestServices;
@@ -86,6 +95,7 @@ internal static class ChecklistPages
         var channels = ChannelsOf(services.GetRequiredService<ChannelDirectory>());
         var model = new ChecklistModel(progress, channels, context.Links().To("", context.Request))
         {
+            People = await ReadLoginsAsync(context),
             Pipeline = await ReadPipelineAsync(context),
         };
         if (progress.HasSentMessage || channels.Count == 0)

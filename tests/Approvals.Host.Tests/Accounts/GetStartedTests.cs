@@ -5,6 +5,7 @@ using Approvals.Domain.Principals;
 using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.TwoPerson;
 using Approvals.Testing;
+using Approvals.Web.Setup;
 using static Approvals.Host.Tests.Accounts.LocalSite;
 
 namespace Approvals.Host.Tests.Accounts;
@@ -71,14 +72,14 @@ public sealed class GetStartedTests : IAsyncLifetime
         Task<BrowserResponse> AskAsync(object body) => site.CallAsync(key, HttpMethod.Post, "/api/approvals", body);
     }
 
-    [Theory]
-    [InlineData("", Ann)]
-    [InlineData("export GITLAB_CI=true GITLAB_USER_EMAIL=cy@example.com", "cy@example.com")]
-    public async Task Printed_command_runs_under_a_renamed_policy_and_names_its_real_starter(string environment, string starter)
+    [Fact]
+    public async Task Trial_is_two_exports_and_one_command_and_runs_under_a_renamed_policy()
     {
         var page = await CreateKeyAsync(("name", "release"), ("requesters", "service:deployer"));
+        var trial = CodeOf(page, "first-request");
+        trial.Split('\n').Select(line => line.Split(' ')[0]).ShouldBe(["export", "export", "approvals"]);
 
-        var run = RunAsync($"{environment}\n{CodeOf(page, "first-request")}");
+        var run = RunAsync(trial);
         await Eventually.Async(async () => run.IsCompleted || (await ItemsAsync(bob, "/api/approvals/pending")).Count > 0);
 
         run.IsCompleted.ShouldBeFalse(run.Exception?.Message);
@@ -87,18 +88,58 @@ public sealed class GetStartedTests : IAsyncLifetime
         (await run).Split('\n').ShouldContain("Deployed");
         PolicyOf(request).ShouldBe("release");
         request.GetProperty("requester").GetString().ShouldBe("service:deployer");
-        request.GetProperty("initiator").GetString().ShouldBe("user:" + starter);
-        (await ann.GetAsync("/setup")).Text.ShouldNotContain(KeyForm);
+        request.GetProperty("initiator").GetString().ShouldBe("user:" + Ann);
+        var checklist = await ann.GetAsync("/setup");
+        checklist.Text.ShouldNotContain(KeyForm);
+        CodeOf(checklist, "job-shell").ShouldContain(" --policy release ", customMessage: "the trial does not complete the last step");
     }
 
     [Fact]
-    public async Task Printed_command_is_refused_in_CI_that_names_no_starter()
+    public async Task Checklist_asks_for_logins_before_it_prints_the_GitHub_job_and_no_job_names_an_initiator()
     {
-        var command = CodeOf(await CreateKeyAsync(), "first-request");
+        await CreateKeyAsync();
+        var before = await ann.GetAsync("/setup");
+        await SetLoginAsync(Bob, "builder-b");
+        var after = await ann.GetAsync("/setup");
+        await SetLoginAsync(Ann, "octo-lee");
 
-        var failure = await Should.ThrowAsync<InvalidOperationException>(RunAsync("export CI=true\n" + command));
+        before.Text.ShouldNotContain("id=\"job-github\"");
+        before.VisibleText().ShouldContain($"Add the name of {Bob}");
+        after.VisibleText().ShouldNotContain($"Add the name of {Bob}");
+        after.VisibleText().ShouldContain($"Add the name of {Ann}");
+        (await ann.GetAsync("/setup")).VisibleText().ShouldNotContain($"Add the name of {Ann}");
+        foreach (var job in CiJob.All.Select(job => CodeOf(after, "job-" + job.Key)))
+        {
+            job.ShouldContain(site.Host.Url.ToString().TrimEnd('/'));
+            job.ShouldContain("exec ~/.local/bin/approvals run --policy production-deploy ");
+            job.ShouldNotContain("example.com");
+            job.ShouldNotContain("--initiator");
+        }
 
-        failure.Message.ShouldContain("Specify the user who started the run");
+        async Task SetLoginAsync(string name, string login)
+        {
+            var saved = await ann.CallAsync(HttpMethod.Patch, "/api/people/user:" + name, new { logins = new[] { login } });
+            saved.Status.ShouldBeLessThan(300);
+        }
+    }
+
+    [Fact]
+    public async Task Checklist_says_that_runners_cannot_reach_a_loopback_URL_and_that_nobody_is_notified()
+    {
+        const string Unreachable = "Hosted runners and other computers can't reach";
+        const string Silent = "approvers won't be notified";
+        await using var team = await StartAsync("sqlite", new Mailbox());
+        using var olga = await team.JoinAsync("olga@example.com", ["operator"]);
+
+        var local = (await ann.GetAsync("/setup")).VisibleText();
+        var connected = (await olga.GetAsync("/setup")).VisibleText();
+
+        local.ShouldContain(Unreachable);
+        local.ShouldContain(Silent);
+        local.ShouldNotContain("Send a test request");
+        connected.ShouldNotContain(Unreachable);
+        connected.ShouldNotContain(Silent);
+        connected.ShouldContain("Send a test request");
     }
 
     [Fact]
@@ -109,7 +150,7 @@ public sealed class GetStartedTests : IAsyncLifetime
         var checklist = await ann.GetAsync("/setup");
 
         CodeOf(checklist, "first-request").ShouldContain("APPROVALS_TOKEN=YOUR_KEY");
-        CodeOf(checklist, "pipeline-command").ShouldContain(" --concurrency ");
+        CodeOf(checklist, "job-gitlab").ShouldContain(" --concurrency ");
         checklist.Text.ShouldNotContain(key);
         checklist.Text.ShouldContain("Create another key");
     }

@@ -138,9 +138,12 @@ public sealed class PeoplePageTests
         (await SubmitAsync(ann, "/setup/test-message", ("approver", "group:security"))).Status.ShouldBe(303);
         await Testing.Eventually.Async(() => receiver.CallsOf("chat.postMessage").Any());
         receiver.CallsOf("chat.postMessage").Single().Body.GetProperty("channel").GetString().ShouldBe("D0BOB");
-        (await site.CallAsync(key, HttpMethod.Post, "/api/approvals", new { title = "My first request" })).Status.ShouldBe(201);
+        var deployment = await site.CallAsync(key, HttpMethod.Post, "/api/approvals", new { title = "Deploy", concurrency = "shop" });
+        deployment.Status.ShouldBe(201);
         foreach (var request in (await bob.GetAsync("/api/approvals/pending")).Json.GetProperty("items").EnumerateArray())
             (await bob.CallAsync(HttpMethod.Post, $"/api/approvals/{request.GetProperty("id")}/approve")).Status.ShouldBe(200);
+        (await ann.GetAsync("/")).Text.ShouldContain("data-checklist");
+        (await site.CallAsync(key, HttpMethod.Post, $"/api/approvals/{deployment.Json.GetProperty("id")}/start")).Status.ShouldBe(200);
         await Testing.Eventually.Async(async () => !(await ann.GetAsync("/")).Text.Contains("data-checklist", StringComparison.Ordinal));
     }
 }

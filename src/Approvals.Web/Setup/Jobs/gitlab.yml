@@ -1,0 +1,15 @@
+deploy:
+  stage: deploy
+  rules:
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+  # The timeout includes the wait for approval.
+  timeout: 5h
+  variables:
+    APPROVALS_URL: https://approvals.example.com
+    GIT_DEPTH: "50"
+  script:
+    - curl -fsS "$APPROVALS_URL/download/install.sh" | sh
+    # If you deploy build output, add "--pin dist" before "--policy".
+    - |
+      exec ~/.local/bin/approvals run --policy production-deploy \
+        --concurrency "$CI_PROJECT_PATH-production" -- ./deploy.sh
