@@ -3,7 +3,7 @@
 #   scripts/test/system-packages.sh gate | system | soak
 set -euo pipefail
 
-gate=(postgresql strace chromium chromium-headless-shell iproute2 iptables haproxy curl procps git python3-{setuptools,wheel,venv,yaml})
+gate=(postgresql strace chromium chromium-headless-shell iproute2 iptables haproxy curl jq procps git python3-{setuptools,wheel,venv,yaml})
 system=("${gate[@]}" postfix nginx apache2 libapache2-mod-auth-openidc prometheus systemd openssl socat pgbouncer)
 system+=(python3-{aiosmtpd,pip})
 case "${1:-}" in

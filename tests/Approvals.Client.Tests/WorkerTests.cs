@@ -5,17 +5,17 @@ using Xunit.Abstractions;
 
 namespace Approvals.Client.Tests;
 
-/// <summary>The worker program of README, which is Worker.cs, as a process of its own.</summary>
+/// <summary>Runs the manual's worker, which is Worker.cs, as a separate process.</summary>
 [Collection(WithService.Name)]
 [Trait("Tier", "System")]
 public sealed class WorkerTests(ServiceProcess service, ITestOutputHelper output)
 {
     [Fact]
-    public async Task Worker_in_README_has_at_most_15_lines_and_runs_a_workflow()
+    public async Task Worker_in_the_manual_has_at_most_15_lines_and_runs_a_workflow()
     {
         var root = ServiceProcess.Metadata("Root");
         var program = (await File.ReadAllTextAsync(Path.Combine(root, "tests", "Approvals.Client.Tests", "Worker.cs"))).Trim();
-        (await File.ReadAllTextAsync(Path.Combine(root, "README.md"))).ShouldContain("```csharp\n" + program + "\n```");
+        (await File.ReadAllTextAsync(Path.Combine(root, "docs/integrate/client.md"))).ShouldContain("```csharp\n" + program + "\n```");
         program.Split('\n').Length.ShouldBeLessThanOrEqualTo(15);
 
         var run = new WorkerRun(service);

@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Approvals.Samples.Tests;
 
-/// <summary>The first HTTP example of README.md in the situations that the conformance suite does not have.</summary>
+/// <summary>The manual's HTTP example in the situations that the conformance suite does not have.</summary>
 [Collection(LiveServiceCollection.Name)]
 [Trait("Tier", "System")]
 [Trait("Gate", "CI")]
@@ -37,7 +37,7 @@ public sealed class HttpExampleTests(LiveService service)
 
         await ShouldFailAsync(plain);
         await ShouldFailAsync(strict);
-        plain.Output.ShouldBe(HttpExampleConsumer.Refusal + "\n");
+        plain.Output.ShouldEndWith($"{HttpExampleConsumer.Refusal} ({status}): The response is not from Approvals.\n");
     }
 
     [Fact]
@@ -57,7 +57,21 @@ public sealed class HttpExampleTests(LiveService service)
         await service.SendAsync(HttpMethod.Post, $"/api/approvals/{id}/reject", new { reason = "Not today." }, token);
 
         await ShouldFailAsync(run);
-        run.Output.ShouldContain("returned error: 409");
+        run.Output.ShouldBe($"""
+            Waiting for approval: {service.Url}/approvals/{id}
+            Not started (409): The request was rejected. Not today.
+
+            """);
+    }
+
+    [Fact]
+    public async Task Refused_create_prints_the_reason_of_the_server()
+    {
+        await using var run = Start(WithNextLine().Replace("group:security", "security team:", StringComparison.Ordinal), service.Url);
+
+        await ShouldFailAsync(run);
+        run.Output.ShouldStartWith("Not started (400): ");
+        run.Output.ShouldContain("group:");
     }
 
     [Fact]

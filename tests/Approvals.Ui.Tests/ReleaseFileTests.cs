@@ -71,7 +71,7 @@ public sealed class ReleaseFileTests(SqliteTestSite site) : IDisposable
         await installation.RunAsync($"""
             /usr/bin/python3 -m venv environment
             . environment/bin/activate
-            PIP_NO_INDEX=1 {Installation.ReadmeCommand("Python client")}
+            PIP_NO_INDEX=1 {Installation.LibraryCommand("Python")}
             """);
         await using var server = await installation.StartArchiveAsync();
 

@@ -53,9 +53,10 @@ public sealed class ReleaseTests(CleanDebian debian, ITestOutputHelper output) :
     public void Dispose() => command.Dispose();
 
     [Fact]
-    public async Task Service_command_line_and_Python_package_install_by_the_lines_of_the_README()
+    public async Task Service_command_line_and_Python_package_install_by_the_documented_commands()
     {
-        var service = LineFor("Server").Split(" && ");
+        var service = new MarkdownPage("README.md").Blocks("sh", "Install for a team").Single().Split('\n');
+        var manual = new MarkdownPage("docs/start/install.md");
 
         var script = $$"""
             ln -s /files/* .
@@ -63,7 +64,7 @@ public sealed class ReleaseTests(CleanDebian debian, ITestOutputHelper output) :
             chmod -R a-w approvals-server
             export Auth__Jwt__SigningKey=only-for-this-test-only-for-this-test APPROVALS_URL=http://localhost:8080
             {{service[1]}} >log 2>&1 & trap 'cat log; kill %1' EXIT
-            {{LineFor("CLI")}}
+            {{manual.Blocks("bash", "Install the CLI").Single()}}
             token() { approvals-server/approvals-server token --name "$1" --roles "$2"; }
             until (exec 3<>/dev/tcp/localhost/8080) 2>/dev/null; do kill -0 %1; done
             until grep -q /invite/ log; do kill -0 %1; done
@@ -73,7 +74,7 @@ public sealed class ReleaseTests(CleanDebian debian, ITestOutputHelper output) :
             {{Ask}}
             python3 -m venv environment
             . environment/bin/activate
-            {{LineFor("Python client")}}
+            {{MarkdownPage.Code(manual.Rows("Language").Single(row => row[0] == "Python")[1])}}
             ask() { APPROVALS_TOKEN=$(token ci@example.com requester) python -c 'from approvals import gate; gate.ask("Deploy", approvers=["user:ann@example.com"])'; }
             {{Ask}}
             """;
@@ -86,7 +87,11 @@ public sealed class ReleaseTests(CleanDebian debian, ITestOutputHelper output) :
     {
         await BuildImageAsync("amd64");
 
-        (await SizeOfAsync("root") - await SizeOfAsync("base")).ShouldBeLessThan(90_000_000);
+        // ADR 0024 gives the CLI its own limit.
+        var cli = await SizeOfAsync("root/app/cli");
+        cli.ShouldBeLessThan(45_000_000);
+        (await SizeOfAsync("root") - await SizeOfAsync("base") - cli).ShouldBeLessThan(90_000_000);
+        (await command.SucceedAsync(Path.Combine(command.Directory, "root/app/cli/approvals-linux-x64"), "--help")).ShouldContain("run");
         var starts = new List<int>();
         for (var i = 0; i < 5; i++)
             starts.Add(int.Parse(await command.SucceedAsync(Script("image.sh"), "start", command.Directory), CultureInfo.InvariantCulture));
@@ -101,12 +106,10 @@ public sealed class ReleaseTests(CleanDebian debian, ITestOutputHelper output) :
         // The machine for which an ELF file is stands at this place.
         var program = await File.ReadAllBytesAsync(Path.Combine(command.Directory, "root/app/approvals-server"));
         program[18].ShouldBe((byte)183);
+        (await File.ReadAllBytesAsync(Path.Combine(command.Directory, "root/app/cli/approvals-linux-arm64")))[18].ShouldBe((byte)183);
     }
 
     private static string Script(string name) => Repository.PathOf("tests/Approvals.Host.Tests/Deploy/Machine/" + name);
-
-    /// <summary>The command that installs this component.</summary>
-    private static string LineFor(string component) => new MarkdownPage("README.md").Rows("Component").Where(row => row[0] == component).Select(row => MarkdownPage.Code(row[1])).OfType<string>().Single();
 
     private async Task BuildImageAsync(string architecture)
     {

@@ -22,12 +22,12 @@ internal sealed class Installation : IDisposable
     /// <summary>Variables for every script.</summary>
     public Dictionary<string, string> Variables { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>The command in the README's table that installs a component.</summary>
-    public static string ReadmeCommand(string component)
+    /// <summary>The command in the manual's table that installs the client library for a language.</summary>
+    public static string LibraryCommand(string language)
     {
-        var readme = File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "../../../../../README.md"));
-        var row = Regex.Match(readme, $@"^\| {component} \| `(?<command>[^`]+)`", RegexOptions.Multiline, TimeSpan.FromMinutes(1));
-        row.Success.ShouldBeTrue($"The README has no command for {component}.");
+        var pattern = $@"^\| {language} \| `(?<command>[^`]+)`";
+        var row = Regex.Match(Read("docs/start/install.md"), pattern, RegexOptions.Multiline, TimeSpan.FromMinutes(1));
+        row.Success.ShouldBeTrue($"The manual has no command for {language}.");
         return row.Groups["command"].Value;
     }
 
@@ -36,7 +36,7 @@ internal sealed class Installation : IDisposable
     /// <summary>Unpacks and starts the server as the README describes, but on a free port.</summary>
     public async Task<Node> StartArchiveAsync(params (string Name, string Value)[] settings)
     {
-        var steps = ReadmeCommand("Server").Split(" && ");
+        var steps = FirstBlock("README.md", "## Install for a team", "sh").Split('\n');
         await RunAsync(steps[0]);
         return await Node.StartProgramAsync(PathOf(steps[1].Split(' ')[0]), Folder, settings);
     }
@@ -44,8 +44,9 @@ internal sealed class Installation : IDisposable
     /// <summary>Installs the CLI and runs <c>approvals login</c> until it shows where to enter its code.</summary>
     public async Task<(string Url, string Code, Task<string> Output)> StartLoginAsync(Node server)
     {
+        var install = FirstBlock("docs/start/install.md", "### Install the CLI from a release file", "bash");
         // The terminal needs an input that stays open.
-        var login = RunAsync($"{ReadmeCommand("CLI")}\nmkfifo keys\nscript -qfec 'approvals login --url {server.Url}' screen <>keys");
+        var login = RunAsync($"{install}\nmkfifo keys\nscript -qfec 'approvals login --url {server.Url}' screen <>keys");
         var screen = PathOf("screen");
         var prompt = Match.Empty;
         await Eventually.Async(async () =>
@@ -93,4 +94,9 @@ internal sealed class Installation : IDisposable
     }
 
     public void Dispose() => home.Delete(recursive: true);
+
+    private static string Read(string page) => File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "../../../../..", page));
+
+    private static string FirstBlock(string page, string heading, string language) =>
+        Read(page).Split($"\n{heading}\n")[1].Split($"```{language}\n")[1].Split("\n```")[0];
 }

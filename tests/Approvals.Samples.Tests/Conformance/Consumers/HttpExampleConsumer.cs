@@ -2,7 +2,7 @@ using Approvals.Samples.Tests.Support;
 
 namespace Approvals.Samples.Tests.Conformance.Consumers;
 
-/// <summary>Runs the first HTTP example of README.md exactly as it is printed, in a shell without <c>set -e</c>.</summary>
+/// <summary>Runs the manual's HTTP example exactly as it is printed.</summary>
 internal sealed class HttpExampleConsumer : Consumer
 {
     /// <summary>The line that the example prints instead of acting.</summary>
@@ -10,11 +10,11 @@ internal sealed class HttpExampleConsumer : Consumer
 
     public const string Refusal = "Not started";
 
-    /// <summary>How curl reports a final refusal by the server.</summary>
-    private static readonly string[] Causes = ["returned error: 409", "returned error: 410"];
+    /// <summary>How the example reports a final refusal by the server.</summary>
+    private static readonly string[] Causes = ["(409): ", "(410): "];
 
     public static string Example =>
-        File.ReadAllText(Path.Combine(LiveService.Root, "README.md")).Split("\n## Use the API\n")[1].Split("```bash\n")[1].Split("```")[0];
+        File.ReadAllText(Path.Combine(LiveService.Root, "docs/integrate/http.md")).Split("```bash\n")[1].Split("```")[0];
 
     public override string Name => "HTTP example";
 
