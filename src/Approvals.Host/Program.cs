@@ -119,4 +119,9 @@ catch (Exception fault) when (StartupErrors.LinesOf(fault) is { } lines)
     return 1;
 }
 
-static ServiceSettings SettingsOf(WebApplicationBuilder builder) => ServiceSettings.Read(builder.Configuration, builder.Environment.IsDevelopment());
+static ServiceSettings SettingsOf(WebApplicationBuilder builder)
+{
+    var settings = ServiceSettings.Read(builder.Configuration, builder.Environment.IsDevelopment());
+    TemporaryFolder.Choose(settings.Database.SqliteFile);
+    return settings;
+}

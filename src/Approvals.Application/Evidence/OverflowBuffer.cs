@@ -11,8 +11,10 @@ public sealed class OverflowBuffer : IAsyncDisposable
     {
         if (stream is MemoryStream memory && memory.Length + bytes.Length > MaxBytesInMemory)
         {
-            const FileOptions options = FileOptions.Asynchronous | FileOptions.DeleteOnClose;
-            stream = new FileStream(Path.GetTempFileName(), FileMode.Open, FileAccess.ReadWrite, FileShare.None, bufferSize: 0, options);
+            var path = Path.GetTempFileName();
+            stream = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Delete, bufferSize: 0, FileOptions.Asynchronous);
+            // The open file stays usable, and a killed server leaves no personal data behind.
+            File.Delete(path);
             await stream.WriteAsync(memory.ToArray(), cancellationToken);
         }
 

@@ -32,7 +32,8 @@ public static class OperationsSetup
         builder.Services.AddHostedService(provider => provider.GetRequiredService<SchemaPreparation>());
         builder.Services.AddSingleton(provider => ActivatorUtilities.CreateInstance<SetupLink>(provider, settings, Console.Out));
         builder.Services.AddHostedService(provider => provider.GetRequiredService<SetupLink>());
-        List<string> warnings = [.. settings.Warnings.Append(settings.TimeLimitWarning).OfType<string>()];
+        string?[] notices = [.. settings.Warnings, settings.TimeLimitWarning, TemporaryFolder.FindProblem()];
+        List<string> warnings = [.. notices.OfType<string>()];
         builder.Services.AddHostedService(provider => ActivatorUtilities.CreateInstance<StartupLog>(provider, warnings));
         builder.Services.AddSingleton(provider => ActivatorUtilities.CreateInstance<HealthMonitor>(provider, settings));
         builder.Services.AddSingleton<ICheckReports>(provider => provider.GetRequiredService<HealthMonitor>());

@@ -64,6 +64,9 @@ internal sealed class HostProcess : IAsyncDisposable
     /// <summary>The server that the next start runs.</summary>
     public string Assembly { get; set; } = CurrentAssembly;
 
+    /// <summary>A command that receives the server's command line as its arguments, and replaces itself with the server.</summary>
+    public IReadOnlyList<string> Launcher { get; init; } = [];
+
     public int Port { get; }
 
     public HttpClient Client { get; }
@@ -183,7 +186,7 @@ internal sealed class HostProcess : IAsyncDisposable
     private void Launch()
     {
         ProcessReaper.EnsureStarted();
-        string[] command = [.. network?.Prefix ?? [], "dotnet", Assembly, "--urls", Client.BaseAddress!.ToString()];
+        string[] command = [.. network?.Prefix ?? [], .. Launcher, "dotnet", Assembly, "--urls", Client.BaseAddress!.ToString()];
         var start = new ProcessStartInfo(command[0], command[1..])
         {
             WorkingDirectory = workingDirectory,

@@ -22,6 +22,9 @@ internal sealed class NodesOnDatabase : IAsyncDisposable
     /// <summary>The connection string if the provider is PostgreSQL; otherwise null.</summary>
     public string? PostgresDatabase => settings.GetValueOrDefault("Database__ConnectionString");
 
+    /// <inheritdoc cref="HostProcess.Launcher"/>
+    public IReadOnlyList<string> Launcher { get; set; } = [];
+
     public static NodesOnDatabase Sqlite() => new(new(StringComparer.Ordinal) { ["Database__Provider"] = "sqlite" });
 
     /// <param name="server">The PostgreSQL server; null for the server that all tests share.</param>
@@ -48,7 +51,7 @@ internal sealed class NodesOnDatabase : IAsyncDisposable
         };
         foreach (var (key, value) in more)
             all[key] = value;
-        var node = new HostProcess(Directory, all);
+        var node = new HostProcess(Directory, all) { Launcher = Launcher };
         nodes.Add(node);
         await node.StartAsync();
         return node;

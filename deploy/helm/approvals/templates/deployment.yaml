@@ -143,7 +143,7 @@ spec:
             - name: node
               mountPath: /etc/approvals/node
               readOnly: true
-            # Holds large request bodies and the .NET diagnostics socket.
+            # Holds the temporary files of large evidence exports, and the .NET diagnostics socket.
             - name: tmp
               mountPath: /tmp
             {{- with .Values.extraVolumeMounts }}

@@ -71,7 +71,8 @@ internal static class DoctorCommand
             .Select(async check => WithCode(check.Code, await RunAsync(check, settings.TimeLimits.Scale(Limit), cancellationToken)))
             .Append(DoctorHealthChecks.RunAsync(settings, cancellationToken))
             .ToList();
-        var warnings = WithCode("settings", settings.Warnings.Select(warning => Finding.Warning("settings", warning)));
+        var texts = settings.Warnings.Append(TemporaryFolder.FindProblem()).OfType<string>();
+        var warnings = WithCode("settings", texts.Select(warning => Finding.Warning("settings", warning)));
         return [.. warnings, .. (await Task.WhenAll(checks)).SelectMany(found => found)];
     }
 
