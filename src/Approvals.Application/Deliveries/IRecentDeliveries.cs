@@ -18,4 +18,7 @@ public interface IRecentDeliveries
 
     /// <summary>Summarizes the channels whose deliveries are not going out. It reads at most 10,000 pending deliveries.</summary>
     Task<IReadOnlyList<StuckChannel>> StuckAsync(CancellationToken cancellationToken);
+
+    /// <summary>Counts up to 10,000 outbox messages that have no deliveries yet after <see cref="StuckChannel.OverdueAfter"/>.</summary>
+    Task<long> CountOverdueMessagesAsync(CancellationToken cancellationToken);
 }

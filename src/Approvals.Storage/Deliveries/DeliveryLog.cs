@@ -64,6 +64,15 @@ internal sealed class DeliveryLog(SqlDatabase database, QueueStarts starts, Time
         row => new StuckChannel(row.GetString(0), row.GetInt64(1), row.Span(2), row.IsDBNull(3) ? null : row.GetString(3)),
         cancellationToken);
 
+    public Task<long> CountOverdueMessagesAsync(CancellationToken cancellationToken) => database.Lists.QuerySingleOrDefaultAsync(
+        """
+        SELECT count(*) FROM (
+          SELECT 1 FROM approval_intents
+          WHERE priority IN (0, 1, 2, 3) AND created_at >= @Outbox AND created_at < now() - @OverdueAfter LIMIT @limit) overdue
+        """,
+        new { StuckChannel.OverdueAfter, starts.Current.Outbox, limit = BacklogCounts.MostCounted }, row => row.GetInt64(0),
+        cancellationToken);
+
     public async Task<DeliveryRecord?> RetryAsync(Guid id, string? key, CancellationToken cancellationToken) => (await database.Requests.WriteAsync(
         // A leased delivery is being sent at this moment, so it is not changed. The lock makes a repeat, which changes nothing, wait for a synchronous standby too.
         // The operator may have removed the cause of earlier crashes, so the approval's count starts again, and the delivery runs alone.

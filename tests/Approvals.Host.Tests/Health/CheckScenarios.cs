@@ -29,7 +29,7 @@ internal static class CheckScenarios
             ["key-decryption"] = ReplaceKeyFileAsync,
             ["pending-rebuilds"] = InterruptRebuildAsync,
             ["slack-socket"] = RefuseWebSocketAsync,
-            ["stuck-deliveries"] = CloseSmtpPortAsync,
+            ["stuck-deliveries"] = StopNotificationsAsync,
             ["setup-link"] = LeaveSetupOpenAsync,
             ["locked-accounts"] = LockAccountAsync,
             ["time-limits"] = ExtendTimeLimitsAsync,
@@ -219,10 +219,28 @@ internal static class CheckScenarios
         await server.StopAsync();
     }
 
-    private static async Task CloseSmtpPortAsync(CheckedSite server)
+    private static async Task StopNotificationsAsync(CheckedSite server)
     {
         await CloseSmtpPortAsync(server, "sqlite", PreparedDatabase.OnSqlite(server.Folder));
+        await BreakDispatcherAsync(
+            server, "CREATE TRIGGER broken BEFORE INSERT ON approval_notifications BEGIN SELECT RAISE(ABORT, 'broken'); END");
         await CloseSmtpPortAsync(server, "postgres", await PreparedDatabase.OnPostgresAsync());
+        await BreakDispatcherAsync(server, "ALTER TABLE approval_notifications ADD CONSTRAINT broken CHECK (false) NOT VALID");
+    }
+
+    /// <param name="refuseDeliveries">A statement after which no delivery can be stored.</param>
+    private static async Task BreakDispatcherAsync(CheckedSite server, string refuseDeliveries)
+    {
+        await server.Site.SqlAsync("DELETE FROM approval_notifications");
+        await server.Site.SqlAsync(refuseDeliveries);
+        await server.Site.AskAsync($"user:{Ann}");
+        await server.ShouldPassAsync();
+
+        await server.Site.AgeAsync("approval_intents", "created_at", TimeSpan.FromMinutes(6));
+        // A running node remembers where the outbox starts, so it would not see the aged row for a minute.
+        await server.StartAsync();
+
+        await server.ShouldFailAsync("the notifications for 1 event(s) have not been prepared");
     }
 
     private static async Task CloseSmtpPortAsync(CheckedSite server, string provider, string database)
