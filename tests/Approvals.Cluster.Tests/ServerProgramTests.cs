@@ -41,10 +41,31 @@ public sealed class ServerProgramTests : IDisposable
         await File.WriteAllTextAsync(Path.Combine(directory.FullName, "a.env"), "Database__ConnectionString=from file.db # comment\nPUBLICURL=https://file.example.com\n");
         var server = Start(["--config", "a.json", "--env-file", "a.env"], ("ASPNETCORE_URLS", url), ("PublicUrl", "https://real.example.com"));
         (await ReadUntilAsync(server, "")).ShouldMatch("Creating the database .*from file.db");
-        (await ReadUntilAsync(server, "")).ShouldContain("setup link", customMessage: "the setup link comes before all other output");
-        (await ReadUntilAsync(server, "/invite/")).ShouldContain("https://real.example.com/invite/");
         (await ReadUntilAsync(server, "Now listening")).ShouldSatisfyAllConditions(line => line.ShouldContain(url), line => line.ShouldNotStartWith("{"));
+        (await ReadUntilAsync(server, "/invite/")).ShouldContain("https://real.example.com/invite/");
         directory.GetFiles("*.db").Select(file => file.Name).ShouldBe(["from file.db"]);
+    }
+
+    [Theory]
+    [Trait("Gate", "CI")]
+    [InlineData("text")]
+    [InlineData("json")]
+    public async Task Last_output_of_a_new_server_is_a_working_setup_link(string format)
+    {
+        var server = Start(["--urls", "http://127.0.0.1:0"], ("Logging__Format", format), ("Cluster__DrainDelay", "0"));
+        var lines = new List<string>();
+        while (!lines.Exists(line => line.Contains("/invite/", StringComparison.Ordinal)))
+            lines.Add(await ReadUntilAsync(server, ""));
+
+        lines.ShouldContain(line => line.Contains("Now listening"));
+        lines.ShouldContain(line => line.StartsWith("No API key exists yet"));
+        var link = new Uri(lines[^1].Split(' ').Single(word => word.Contains("/invite/", StringComparison.Ordinal)));
+        using var client = new HttpClient { BaseAddress = link };
+        (await client.GetStringAsync(link)).ShouldContain("name=\"password\"");
+        await Eventually.Async(() => Balancer.IsReadyAsync(client));
+        var rest = (await StopAsync(server)).Output.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        // The test's own calls are logged if they are slow.
+        rest.First(line => !line.Contains("GET", StringComparison.Ordinal)).ShouldContain("shutting down");
     }
 
     [Theory]

@@ -23,14 +23,11 @@ public sealed class BootstrapKey(
     /// <summary>Lets only one of several nodes create the key when they start together.</summary>
     private static readonly IdempotencyKey Once = new(Name, Name, Name);
 
-    /// <summary>The key is printed only after this task, so that the setup link comes first.</summary>
-    public Task After { get; set; } = Task.CompletedTask;
-
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         if (auth.ApiKeys.Count > 0 || environment.IsDevelopment())
             return;
-        await Task.WhenAll(readiness.WhenSchemaPrepared, After).WaitAsync(stoppingToken);
+        await readiness.WhenSchemaPrepared.WaitAsync(stoppingToken);
         await loop.RunAsync(nameof(BootstrapKey), MakeFirstAsync, stoppingToken);
     }
 

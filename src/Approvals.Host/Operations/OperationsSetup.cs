@@ -30,8 +30,6 @@ public static class OperationsSetup
         builder.Services.AddSingleton(provider => ActivatorUtilities.CreateInstance<UpgradeGuard>(provider, settings));
         builder.Services.AddSingleton<SchemaPreparation>();
         builder.Services.AddHostedService(provider => provider.GetRequiredService<SchemaPreparation>());
-        builder.Services.AddSingleton(provider => ActivatorUtilities.CreateInstance<SetupLink>(provider, settings, Console.Out));
-        builder.Services.AddHostedService(provider => provider.GetRequiredService<SetupLink>());
         string?[] notices = [.. settings.Warnings, settings.TimeLimitWarning, TemporaryFolder.FindProblem()];
         List<string> warnings = [.. notices.OfType<string>()];
         builder.Services.AddHostedService(provider => ActivatorUtilities.CreateInstance<StartupLog>(provider, warnings));
@@ -44,12 +42,9 @@ public static class OperationsSetup
         builder.Services.AddHostedService<RebuildJob>();
         if (settings.Database.SqliteFile is not null)
             builder.Services.AddHostedService<SqliteHeartbeat>();
-        builder.Services.AddHostedService(provider =>
-        {
-            var key = ActivatorUtilities.CreateInstance<BootstrapKey>(provider, Console.Out);
-            key.After = provider.GetRequiredService<SetupLink>().WhenDone;
-            return key;
-        });
+        builder.Services.AddSingleton(provider => ActivatorUtilities.CreateInstance<BootstrapKey>(provider, Console.Out));
+        builder.Services.AddHostedService(provider => provider.GetRequiredService<BootstrapKey>());
+        builder.Services.AddHostedService(provider => ActivatorUtilities.CreateInstance<SetupLink>(provider, settings, Console.Out));
         builder.Services.AddSingleton<IHostLifetime, DrainingLifetime>();
         builder.Services.AddSingleton<INodeShutdown, HostShutdown>();
         builder.Services.AddHostedService<ClusterLifecycle>();

@@ -7,7 +7,6 @@ using Approvals.Application.Announcements;
 using Approvals.Application.Journal;
 using Approvals.Application.Lifecycle;
 using Approvals.Application.Restores;
-using Approvals.Host.Auth;
 using Approvals.Host.Configuration;
 using Approvals.Storage.Postgres;
 using Polly;
@@ -23,7 +22,7 @@ public sealed class SchemaPreparation(
     ISchema schema, ISettingsLog settingsLog, LoggedSettings settings, Readiness readiness, IHostApplicationLifetime lifetime,
     TimeProvider time, ILogger<SchemaPreparation> log, TimeLimits? timeLimits = null, UpgradeGuard? upgradeGuard = null,
     AccessSettings? accessSettings = null, IAnnouncementStore? announcements = null, NewDatabaseGuard? newDatabaseGuard = null,
-    IRestores? restores = null, SetupLink? setupLink = null)
+    IRestores? restores = null)
     : BackgroundService, IHostedLifecycleService
 {
     /// <summary>How long the start waits for a slow database before it continues without it.</summary>
@@ -96,9 +95,6 @@ public sealed class SchemaPreparation(
             await restores.PrepareNodeAsync(cancellationToken);
         if (upgradeGuard is not null)
             await upgradeGuard.ShutOutOlderVersionsAsync(cancellationToken);
-        // Recording the settings writes log lines, which would bury the link.
-        if (setupLink is not null)
-            await setupLink.TryPrintAsync(cancellationToken);
         // The node must not apply rules that are not in the log yet.
         var others = accessSettings is null ? [] : await accessSettings.ReadAsync(settingsLog, cancellationToken);
         var sections = settings.Sections.Concat(others).ToDictionary(StringComparer.Ordinal);

@@ -2,7 +2,7 @@ using Approvals.Actors.Cluster;
 
 namespace Approvals.Host.Operations;
 
-/// <summary>Logs the version and the warnings about the settings. It runs after the setup link is printed, which comes first.</summary>
+/// <summary>Logs the version and the warnings about the settings.</summary>
 public sealed class StartupLog(IReadOnlyList<string> warnings, Node node, IHostEnvironment environment, ILoggerFactory loggers)
     : IHostedLifecycleService
 {
