@@ -27,14 +27,13 @@ internal sealed class RunningProxy : IDisposable
         return proxy;
     }
 
-    public void Start(string program, Uri node)
+    public void Start(string program, Uri node) => Start(program, program == "haproxy" ? ForHAProxy(node) : ForNginx(node));
+
+    /// <summary>Starts nginx without TLS and with its defaults, instead of the file of <c>deploy/</c>.</summary>
+    public void StartPlainNginx(Uri node)
     {
-        var start = new ProcessStartInfo("/usr/sbin/" + program) { WorkingDirectory = files.Directory, UseShellExecute = false, RedirectStandardError = true };
-        foreach (var argument in program == "haproxy" ? ForHAProxy(node) : ForNginx(node))
-            start.ArgumentList.Add(argument);
-        process = Process.Start(start)!;
-        process.ErrorDataReceived += (_, _) => { };
-        process.BeginErrorReadLine();
+        var settings = $"server {{ listen 127.0.0.1:{Port}; location / {{ proxy_pass http://{node.Authority}; }} }}";
+        Start("nginx", NginxArguments(files.Write("plain.conf", settings)));
     }
 
     public void Dispose()
@@ -47,6 +46,16 @@ internal sealed class RunningProxy : IDisposable
 
         process?.Dispose();
         files.Dispose();
+    }
+
+    private void Start(string program, string[] arguments)
+    {
+        var start = new ProcessStartInfo("/usr/sbin/" + program) { WorkingDirectory = files.Directory, UseShellExecute = false, RedirectStandardError = true };
+        foreach (var argument in arguments)
+            start.ArgumentList.Add(argument);
+        process = Process.Start(start)!;
+        process.ErrorDataReceived += (_, _) => { };
+        process.BeginErrorReadLine();
     }
 
     private string[] ForHAProxy(Uri node) =>
@@ -63,6 +72,11 @@ internal sealed class RunningProxy : IDisposable
             .Where(line => !line.Contains("server 10.0.0.12", StringComparison.Ordinal) && !line.Contains("server 10.0.0.13", StringComparison.Ordinal)))
             .Replace("listen 80;", $"listen 127.0.0.1:{Ports.Free()};", StringComparison.Ordinal).Replace("listen 443", $"listen 127.0.0.1:{Port}", StringComparison.Ordinal)
             .Replace("10.0.0.11:8080", node.Authority, StringComparison.Ordinal));
+        return NginxArguments(settings);
+    }
+
+    private string[] NginxArguments(string settings)
+    {
         var main = files.Write("nginx.main.conf", $"pid {files.Directory}/nginx.pid;\nerror_log stderr;\ndaemon off;\nmaster_process off;\nevents {{}}\nhttp {{\n  access_log off;\n  include {settings};\n}}\n");
         return ["-p", files.Directory, "-c", main];
     }
