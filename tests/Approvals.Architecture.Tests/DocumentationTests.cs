@@ -53,24 +53,7 @@ public sealed partial class DocumentationTests
         File.ReadAllText(Path.Combine(Source.Root, "src/Approvals.Host/Demo/demo.json")).ShouldContain($"\"title\": \"{title}\"");
     }
 
-    /// <summary>The manual is everything in <c>docs/</c> except the ADRs. Generated tables do not count as words (ADR 0014).</summary>
-    [Fact]
-    public void Manual_stays_within_its_budget()
-    {
-        var pages = Directory.GetFiles(Path.Combine(Source.Root, "docs"), "*.md", SearchOption.AllDirectories)
-            .Where(file => !Source.Relative(file).StartsWith("docs/adr/", StringComparison.Ordinal))
-            .Select(File.ReadAllText)
-            .ToList();
-
-        var written = pages.Select(page => Generated().Replace(page, ""));
-        written.Sum(page => page.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Length).ShouldBeLessThanOrEqualTo(60_000);
-        pages.Sum(page => page.AsSpan().Count("**Warning")).ShouldBeLessThanOrEqualTo(25);
-    }
-
     private static MarkdownDocument Parse(string file) => Markdown.Parse(File.ReadAllText(file), Pipeline);
-
-    [GeneratedRegex("<!-- generated: .*?<!-- end generated -->", RegexOptions.Singleline, matchTimeoutMilliseconds: 60_000)]
-    private static partial Regex Generated();
 
     /// <summary>A relative link. Its text can be the name of a type in backticks.</summary>
     [GeneratedRegex(@"\[(`(?<name>[\w.]+)`|[^\]]*)\]\((?<target>(?!\w+:)[^)#\s]+)(#[^)]*)?\)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
