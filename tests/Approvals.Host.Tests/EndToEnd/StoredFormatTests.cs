@@ -20,7 +20,7 @@ namespace Approvals.Host.Tests.EndToEnd;
 /// <summary>
 /// Opens databases that released versions made, and asks everything again that those were asked. Answers may have new fields, and are the same otherwise.
 /// The databases and the answers are in <c>StoredFormats</c>; <c>record.py</c> there makes them with a real host. Format 1 had other migrations, 0001 to 0009.
-/// Format 2 has today's 0001 to 0014. Formats 3 to 7 (versions 0.1.0 to 0.5.0) end with 0028, 0035, 0043, 0047 and 0052.
+/// Format 2 has today's 0001 to 0014. Formats 3 to 8 (versions 0.1.0 to 0.6.0) end with 0028, 0035, 0043, 0047, 0052 and 0056.
 /// </summary>
 [Trait("Tier", "Exhaustive")]
 public sealed partial class StoredFormatTests : IDisposable
@@ -42,6 +42,8 @@ public sealed partial class StoredFormatTests : IDisposable
     }
 
     [MatrixTheory]
+    [InlineData(8, "sqlite")]
+    [InlineData(8, "postgres")]
     [InlineData(7, "sqlite")]
     [InlineData(7, "postgres")]
     [InlineData(6, "sqlite")]
@@ -115,6 +117,9 @@ public sealed partial class StoredFormatTests : IDisposable
             await ContinueHeldRequestsAsync(service, lines[0].GetProperty("held"));
             await SignInWithPasskeyAsync(service, lines[0].GetProperty("passkey"));
         }
+
+        if (format >= 8)
+            await ContinueStartsAsync(service, lines[0].GetProperty("starts"));
 
         var overdue = new Approval(service, lines[0].GetProperty("overdue").GetString()!);
         (await overdue.Decided(Auditor)).Cause.ShouldBe("timeout");
@@ -428,7 +433,16 @@ public sealed partial class StoredFormatTests : IDisposable
 
         var database = await SharedPostgres.CreateDatabaseAsync();
         await PostgresServer.ExecuteAsync(database, await File.ReadAllTextAsync(PathOf(format, "postgres.sql")));
+        await MarkAsOriginalAsync(format, database);
         return database;
+    }
+
+    /// <summary>From format 8, a loaded dump counts as a restore. Here it stands for the database that is upgraded.</summary>
+    internal static async Task MarkAsOriginalAsync(int format, string postgres)
+    {
+        const string Sql = "UPDATE public.database_origin SET table_oid = 'public.approval_requests'::regclass::oid::bigint";
+        if (format >= 8)
+            await PostgresServer.ExecuteAsync(postgres, Sql);
     }
 
     /// <param name="Now">Null if the answer does not have the value any more.</param>

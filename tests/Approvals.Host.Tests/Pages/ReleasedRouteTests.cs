@@ -13,6 +13,7 @@ public sealed class ReleasedRouteTests(SharedBrowserTestHost shared)
     [InlineData("0.3.0")]
     [InlineData("0.4.0")]
     [InlineData("0.5.0")]
+    [InlineData("0.6.0")]
     public void Every_route_still_exists(string version)
     {
         var current = LinesOf("authorization.txt").Select(line => string.Join(' ', line.Split(' ').Take(2)));
@@ -24,6 +25,7 @@ public sealed class ReleasedRouteTests(SharedBrowserTestHost shared)
     [InlineData("0.3.0")]
     [InlineData("0.4.0")]
     [InlineData("0.5.0")]
+    [InlineData("0.6.0")]
     public async Task Every_page_of_the_manual_answers_or_redirects(string version)
     {
         using var client = new HttpClient { BaseAddress = shared.Site.Url };

@@ -18,7 +18,7 @@ public sealed class RestoreTests
     private static readonly object Reason = new { reason = "No." };
 
     public static IEnumerable<object[]> ReleasedFormats =>
-        from format in Enumerable.Range(1, 7).Reverse()
+        from format in Enumerable.Range(1, 8).Reverse()
         from provider in (string[])["sqlite", "postgres"]
         select new object[] { format, provider };
 

@@ -2,6 +2,7 @@ using Approvals.Host.Configuration;
 using Approvals.Host.Operations.Commands;
 using Approvals.Host.Tests.Accounts;
 using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -49,6 +50,8 @@ internal sealed class RestoredSite(string provider, params (string Key, string V
     {
         var stored = Path.Combine(AppContext.BaseDirectory, $"../../../StoredFormats/{format}");
         (database, backup) = (await LoadAsync("approvals.db"), await LoadAsync("backup.db"));
+        if (!IsSqlite)
+            await StoredFormatTests.MarkAsOriginalAsync(format, database);
         await StartAsync();
 
         async Task<string> LoadAsync(string name)

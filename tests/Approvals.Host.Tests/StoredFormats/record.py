@@ -102,6 +102,7 @@ class Host:
         self.has_results = "/api/approvals/{id}/result" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"]
         self.has_lookups = "put" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"].get("/api/policies", {})
         self.has_freezes = "/api/freezes" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"]
+        self.has_starts = "/api/approvals/{id}/start" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"]
 
     def is_ready(self):
         if self.process.poll() is not None:
@@ -111,8 +112,9 @@ class Host:
         except OSError:
             return False
 
-    def send(self, person, method, path, body=None, key=None):
+    def send(self, person, method, path, body=None, key=None, more_headers=()):
         headers = {"Authorization": f"Bearer {person.token}"} if person else {}
+        headers.update(more_headers)
         if body is not None:
             headers["Content-Type"] = "application/json"
         if key:
@@ -128,8 +130,8 @@ class Host:
         is_json = "json" in (answer.getheader("Content-Type") or "")
         return answer.status, json.loads(text) if text and is_json else text or None
 
-    def must(self, person, method, path, body=None, key=None):
-        status, answer = self.send(person, method, path, body, key)
+    def must(self, person, method, path, body=None, key=None, more_headers=()):
+        status, answer = self.send(person, method, path, body, key, more_headers)
         if status not in (200, 201, 202, 204):
             raise SystemExit(f"{method} {path} {json.dumps(body)} was answered {status}: {json.dumps(answer)}")
         return answer
@@ -411,6 +413,56 @@ class Round:
         until(lambda: read(ids["silent"])["version"] > 1, 120, "the first stage did not time out")
         return ids
 
+    def run_starts(self):
+        """Records what version 0.6.0 stores in requests and groups. Returns the IDs of the requests that the test continues."""
+        def create(title, requester, policy, **more):
+            id = host.must(requester, "POST", "/api/approvals", {"title": f"{title} {self.number}", "policy": policy, **more})["id"]
+            self.made.append((id, requester))
+            return id
+
+        def approved(title, group, requester=CI):
+            id = create(title, requester, ordered, concurrency=group)
+            act(BOB, id, "approve")
+            return id
+
+        def start(id, **body):
+            act(CI, id, "start", body, key=f"run-{id}")
+
+        host, act, ids, ordered = self.host, self.act, {}, f"ordered-{self.number}"
+        policy = {"approvers": ["user:bob@example.com"], "timeoutMs": LONG}
+        host.must(OLIVER, "PUT", f"/api/policies/{ordered}", {**policy, "shareConcurrency": True})
+        ids["superseded"] = approved("Superseded by the start of another requester", "shop", JURGEN)
+        ids["finished"] = approved("Started and finished", "shop")
+        start(ids["finished"], reportsResult=True)
+        act(CI, ids["finished"], "result", {"outcome": "succeeded", "exitCode": 0})
+        ids["running"] = approved("Holds its group", "search")
+        start(ids["running"], reportsResult=True)
+        ids["waiting"] = approved("Waits for a run", "search")
+        dead = approved("Died while it held its group", "mail")
+        start(dead, reportsResult=True)
+        ids["released"] = approved("Released its group", "mail")
+        act(BOB, ids["released"], "release", {"running": dead, "reason": "The runner was lost."})
+
+        ids["window"] = self.ask("Has a start window", notBefore=in_days(2), validForMs=DAY)
+        act(BOB, ids["window"], "approve")
+        self.ask("Workflow asks again", execution={
+            "commands": [{"jobId": "deploy", "command": "./deploy.sh"}], "changedFiles": ["deploy.sh"], "moreChangedFiles": 2,
+            "contextHasOutputs": True, "interruptedJobs": ["migrate"]})
+        for title in ("Started under a key", "Follows a started request"):
+            body = {"title": f"Step {self.number}", "description": title, **policy}
+            id = host.must(CI, "POST", "/api/approvals?untilCollected=true", body, f"step-{self.number}")["id"]
+            self.made.append((id, CI))
+            act(BOB, id, "approve")
+            start(id)
+        id = self.ask("Withdrawn by its program")
+        host.must(ANN, "POST", f"/api/approvals/{id}/cancel", {"reason": "Interrupted"}, None, {"Approval-Reason-Code": "withdrawn"})
+        id = create("Automatic approval is erased", JURGEN, "commands", context={"command": "git status"})
+        act(OLIVER, id, "erase", {"reason": "Asked for"})
+        id = create("Cannot wait for a freeze", JURGEN, f"frozen-{self.number}", waitsForMs=4000)
+        act(BOB, id, "approve")
+        self.decided_later.append(id)
+        return ids
+
 
 def in_days(days):
     return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() + days * DAY / 1000))
@@ -609,6 +661,9 @@ def record(host, rounds, out):
         read(ALICE, f"/api/audit/admin?limit=200&to={now}")
     if host.has_freezes:
         read(OLIVER, "/api/freezes")
+    if host.has_starts:
+        for automatic in ("true", "false"):
+            read(ALICE, f"/api/approvals/history?automatic={automatic}&to={now}&limit={limit}")
 
 
 def main(dll, folder, provider, count):
@@ -653,6 +708,8 @@ def main(dll, folder, provider, count):
             browser, local["passkey"] = add_passkey(host)
             set_up_facts(host)
             local["held"] = [one.run_holds(browser) for one in rounds][0]
+        if host.has_starts:
+            local["starts"] = [one.run_starts() for one in rounds][0]
         if host.has_results:
             leave_policy_notices(host)
         for one in rounds:
