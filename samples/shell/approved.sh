@@ -198,7 +198,7 @@ call() (
     fault=0
     if bearer=$(token); then
       response=$({ option header "Authorization: Bearer $bearer"; say "$configuration"; } |
-        curl -sS --max-time 70 -A approvals-shell/0.6.0 -K - -D - -w '\ncode: %{http_code} %{redirect_url}' "$@") || fault=$?
+        curl -sS --max-time 70 -A approvals-shell/0.7.0 -K - -D - -w '\ncode: %{http_code} %{redirect_url}' "$@") || fault=$?
       # 60: curl cannot verify the server's certificate.
       [ "$fault" != 60 ] || say 'To trust a private certificate authority, set CURL_CA_BUNDLE to its PEM file.' >&2
     else

@@ -23,12 +23,15 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
     [InlineData("0.3.0")]
     [InlineData("0.4.0")]
     [InlineData("0.5.0")]
+    [InlineData("0.6.0")]
     public Task Upgrade_under_load_loses_nothing_and_revocations_cross_versions(string version) =>
         ReplaceNodesAsync(version, HostProcess.CurrentAssembly);
 
-    [Fact]
-    public Task Upgrade_and_rollback_under_load_lose_nothing() =>
-        ReplaceNodesAsync("0.5.0", HostProcess.CurrentAssembly, ReleasedServer.Of("0.5.0"));
+    [Theory]
+    [InlineData("0.5.0")]
+    [InlineData("0.6.0")]
+    public Task Upgrade_and_rollback_under_load_lose_nothing(string version) =>
+        ReplaceNodesAsync(version, HostProcess.CurrentAssembly, ReleasedServer.Of(version));
 
     /// <summary>Starts a release, and then moves all nodes to each of the assemblies in turn.</summary>
     private async Task ReplaceNodesAsync(string version, params string[] assemblies)

@@ -7,10 +7,10 @@ namespace Approvals.Storage.Migrations;
 /// <param name="Version">The argument for <c>db migrate --to</c>.</param>
 public sealed record RollbackPlan(int Version, IReadOnlyList<DataLoss> Losses)
 {
-    public const string PreviousRelease = "0.5.0";
+    public const string PreviousRelease = "0.6.0";
 
     /// <summary>The newest migration that the previous release knows.</summary>
-    public const int PreviousSchema = 52;
+    public const int PreviousSchema = 56;
 
     /// <param name="schema">The newest migration that the release knows.</param>
     /// <returns>Null if the release can start without a rollback.</returns>

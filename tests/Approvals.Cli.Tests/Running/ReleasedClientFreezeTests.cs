@@ -18,7 +18,7 @@ public sealed class ReleasedClientFreezeTests(RealService service) : IClassFixtu
         DefaultRequestHeaders = { Authorization = new("Bearer", Tokens.Create("olga", ["operator"], [])) },
     };
 
-    public static TheoryData<string> Versions => ["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"];
+    public static TheoryData<string> Versions => ["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"];
 
     public Task InitializeAsync() => Task.CompletedTask;
 

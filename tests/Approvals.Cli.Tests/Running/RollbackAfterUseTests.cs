@@ -18,6 +18,7 @@ public sealed class RollbackAfterUseTests
     [InlineData("0.3.0")]
     [InlineData("0.4.0")]
     [InlineData("0.5.0")]
+    [InlineData("0.6.0")]
     public async Task Release_starts_again_after_ordinary_work_with_the_new_clients(string version)
     {
         var released = ReleasedServer.Of(version);

@@ -3,9 +3,12 @@ using Approvals.Application.Journal;
 using Approvals.Host.Configuration;
 using Approvals.Host.Operations.Commands;
 using Approvals.Host.Tests.Deploy;
+using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
 using Approvals.Storage;
 using Approvals.Storage.Migrations;
+using Dapper;
+using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 
@@ -49,18 +52,26 @@ public sealed class DatabaseAdviceTests : IDisposable
             plan.ShouldNotBeNull().Instructions().ShouldContain("run 'db migrate --to 47', which loses nothing");
         }
 
-        (await DoctorAsync(file)).ShouldContain("version 0.5.0 can start on this database");
+        (await DoctorAsync(file)).ShouldContain("version 0.6.0 can start on this database");
     }
 
     [Fact]
-    public async Task Doctor_and_the_upgrade_guide_name_the_same_migration()
+    public async Task Doctor_and_the_upgrade_guide_name_the_last_migration_of_the_previous_release()
     {
-        var file = PreparedDatabase.OnSqlite(folder);
+        var file = Path.Combine(folder, "released.db");
+        File.Copy(StoredFormatTests.PathOf(8, "sqlite.db"), file);
+        await using (var released = new SqliteConnection($"Data Source={file};Pooling=false"))
+            (await released.ExecuteScalarAsync<int>("SELECT max(version) FROM schema_migrations")).ShouldBe(RollbackPlan.PreviousSchema);
         var options = new DatabaseOptions { ConnectionString = file };
         await using (var storage = new ServiceCollection().AddStorage(options).BuildServiceProvider())
+        {
+            await storage.GetRequiredService<ISchema>().PrepareAsync(default);
             await storage.GetRequiredService<IOlderVersions>().ShutOutAsync(NewFeature.Order, default);
+            var plan = await RollbackPlan.ReadAsync(storage, schema: 52, default);
+            plan.ShouldNotBeNull().Instructions().ShouldContain("db migrate --to 52 --allow-data-loss'");
+        }
 
-        (await DoctorAsync(file)).ShouldContain($"db migrate --to {RollbackPlan.PreviousSchema}'");
+        (await DoctorAsync(file)).ShouldContain($"version {RollbackPlan.PreviousRelease} can start on this database\n");
         (await File.ReadAllTextAsync(Repository.PathOf("docs/operate/upgrade.md")))
             .ShouldContain($"{RollbackPlan.PreviousSchema} for {RollbackPlan.PreviousRelease}");
     }
