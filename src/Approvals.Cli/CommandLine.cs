@@ -90,27 +90,39 @@ internal sealed class CommandLine(
     {
         CommandGroup[] groups =
         [
-            new("Setup commands", [LoginCommands.Login(session), LoginCommands.Logout(session), LoginCommands.WhoAmI(session), VersionCommand.Build(session), CompletionCommand.Build(session)]),
-            new("Requester commands",
+            new("Everyday commands",
             [
-                RequestCommand.Build(session), RunCommand.Build(session), WaitCommand.Build(session), CancelCommand.Build(session),
-                RevokeCommand.Build(session), ReleaseCommand.Build(session), RedeemCommand.Build(session), WorkflowCommand.Build(session),
+                RunCommand.Build(session), RequestCommand.Build(session), StatusCommand.Build(session), ShowCommand.Build(session),
+                VoteCommands.Approve(session), VoteCommands.Reject(session), LoginCommands.Login(session),
             ]),
-            new("Approver commands",
+            new("Requesting",
             [
-                StatusCommand.Build(session), ListCommands.Pending(session), ShowCommand.Build(session), WatchCommand.Build(session),
-                VoteCommands.Approve(session), VoteCommands.Reject(session), CommentCommand.Build(session),
-                DelegateCommand.Build(session), AllowancesCommand.Build(session),
+                WaitCommand.Build(session), CancelCommand.Build(session), RevokeCommand.Build(session), ReleaseCommand.Build(session),
+                RedeemCommand.Build(session), WorkflowCommand.Build(session),
             ]),
-            new("Audit commands", [ListCommands.History(session), StatisticsCommand.Build(session), ReceiptCommands.Build(session), AuditCommands.Build(session)]),
-            new("AI agent commands", [McpCommand.Build(session), HookCommand.Build(session), AgentCommands.Build(session)]),
-            new("Operator commands",
+            new("Approving",
+            [
+                ListCommands.Pending(session), WatchCommand.Build(session), CommentCommand.Build(session), DelegateCommand.Build(session),
+                AllowancesCommand.Build(session),
+            ]),
+            new("Auditing",
+            [
+                ListCommands.History(session), StatisticsCommand.Build(session), ReceiptCommands.Build(session),
+                AuditCommands.Build(session),
+            ]),
+            new("AI agents", [McpCommand.Build(session), HookCommand.Build(session), AgentCommands.Build(session)]),
+            new("Operating",
             [
                 PolicyCommands.Build(session), FreezeCommands.Build(session), KeyCommands.Build(session), PersonCommands.Build(session),
                 GroupCommands.Build(session), TemplateCommand.Build(session), WebhookCommands.Build(session),
                 GitHubCommands.Build(session), ClusterCommands.Build(session), ApplyCommand.Build(session),
             ]),
-            new("Server commands", [HostCommands.Doctor(session), HostCommands.Database(session), HostCommands.Rebuild(session)]),
+            new("Server", [HostCommands.Doctor(session), HostCommands.Database(session), HostCommands.Rebuild(session)]),
+            new("Setup",
+            [
+                LoginCommands.WhoAmI(session), LoginCommands.Logout(session), VersionCommand.Build(session),
+                CompletionCommand.Build(session),
+            ]),
         ];
         var root = new RootCommand("Create approval requests, wait for decisions, and vote from the command line.");
         foreach (var command in groups.SelectMany(group => group.Commands))

@@ -25,7 +25,7 @@ public sealed class UsabilityTests : IDisposable
     }
 
     [Theory]
-    [InlineData("--help", @"Requester commands:\s+request [\s\S]*Examples:[\s\S]*Exit codes:")]
+    [InlineData("--help", @"Everyday commands:\s+run +Request approval [\s\S]*Examples:")]
     [InlineData("help request", @"--title[\s\S]*Examples:\s+approvals request [\s\S]*10 +rejected")]
     [InlineData("version", @"^approvals version \d+\.\d+")]
     public async Task Help_and_version_need_no_server(string line, string pattern)
@@ -33,6 +33,20 @@ public sealed class UsabilityTests : IDisposable
         var run = await Run.Async(service, line.Split(' '));
         run.Exit.ShouldBe(0);
         run.Output.ShouldMatch(pattern);
+    }
+
+    [Fact]
+    public async Task Overview_describes_the_everyday_commands_and_names_all_others()
+    {
+        var terminal = new Terminal(TextReader.Null, TextWriter.Null, TextWriter.Null, _ => null);
+        var commands = CommandLine.Commands(new Session(terminal, _ => null, () => service)).Subcommands;
+
+        var help = (await Run.Async(service, "--help")).Output;
+
+        var described = commands.Where(command => help.Contains(command.Description!.Split('.')[0], StringComparison.Ordinal)).ToList();
+        described.Select(command => command.Name).ShouldBe(["run", "request", "status", "show", "approve", "reject", "login"]);
+        var named = help.Split("More commands:")[1].Split("Options:")[0].Split(' ', ',', '\n');
+        commands.Except(described).Select(command => command.Name).ShouldBeSubsetOf(named);
     }
 
     [Theory]

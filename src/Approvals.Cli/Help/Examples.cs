@@ -60,6 +60,6 @@ internal static class Examples
     /// <param name="path">A command, such as <c>approvals key</c>. The examples of its subcommands are included.</param>
     public static IReadOnlyList<string> For(string path) =>
         path == "approvals"
-            ? [Login, Run, Request, Status, Approve]
+            ? [Login, Run, Approve]
             : [.. All.Where(example => (example + " ").StartsWith(path + " ", StringComparison.Ordinal))];
 }

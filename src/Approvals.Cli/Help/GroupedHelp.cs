@@ -5,6 +5,7 @@ using System.CommandLine.Invocation;
 namespace Approvals.Cli.Help;
 
 /// <summary>Lists the top-level commands in groups, and adds examples and exit codes to the standard help of each command.</summary>
+/// <param name="groups">The commands of the first group get descriptions. The others are listed by name.</param>
 internal sealed class GroupedHelp(IReadOnlyList<CommandGroup> groups) : SynchronousCommandLineAction
 {
     private const string Codes = """
@@ -51,10 +52,12 @@ internal sealed class GroupedHelp(IReadOnlyList<CommandGroup> groups) : Synchron
             new HelpAction().Invoke(parseResult);
         if (Examples.For(path) is { Count: > 0 } examples)
             output.WriteLine($"Examples:\n{string.Concat(examples.Select(example => $"  {example}\n"))}");
-        if (command is RootCommand || ReportDecisions.Contains(path))
+        if (ReportDecisions.Contains(path))
             output.WriteLine(Codes);
         if (path == RunPath)
             output.WriteLine(RunCodes);
+        if (command is RootCommand)
+            output.WriteLine("Run 'approvals <command> --help' for a command's options and exit codes.");
         return ExitCodes.Ok;
     }
 
@@ -72,11 +75,16 @@ internal sealed class GroupedHelp(IReadOnlyList<CommandGroup> groups) : Synchron
 
     private void WriteOverview(Command root, TextWriter output)
     {
-        output.WriteLine($"{root.Description}\n\nUsage:\n  approvals <command> [options]\n  approvals <command> --help\n");
-        foreach (var group in groups)
-            WriteTable(group.Title, group.Commands.Select(command => (command.Name, command.Description)), output);
-        WriteTable("Options", root.Options.Select(option => (option.HelpName is null ? option.Name : $"{option.Name} <{option.HelpName}>", option.Description)), output);
+        output.WriteLine($"{root.Description}\n\nUsage:\n  approvals <command> [options]\n");
+        WriteTable(groups[0].Title, groups[0].Commands.Select(command => (command.Name, command.Description)), output);
+        WriteTable("More commands", groups.Skip(1).Select(NamesIn), output);
+        WriteTable("Options", root.Options.Select(option => (UsageOf(option), option.Description)), output);
     }
+
+    private static (string, string?) NamesIn(CommandGroup group) =>
+        (group.Title, string.Join(", ", group.Commands.Select(command => command.Name)));
+
+    private static string UsageOf(Option option) => option.HelpName is null ? option.Name : $"{option.Name} <{option.HelpName}>";
 
     /// <summary>Shows the first sentence of each description. The help of a command has the rest.</summary>
     private static void WriteTable(string title, IEnumerable<(string Name, string? Description)> rows, TextWriter output)
