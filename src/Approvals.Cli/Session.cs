@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Net;
 using System.Net.Http.Headers;
 using Approvals.Cli.Arguments;
+using Approvals.Cli.Errors;
 using Approvals.Cli.Login;
 using Approvals.Cli.Output;
 using Approvals.Cli.Service;
@@ -44,8 +45,8 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
     private readonly Lazy<Func<CancellationToken, ValueTask<string>>?> renewingToken =
         new(() => AccessTokens.RenewingFromEnvironment(environment));
 
-    private bool hasFixedToken;
-    private bool isTokenRenewed;
+    /// <summary>Describes the last connection.</summary>
+    private ErrorContext? errorContext;
 
     public IEnumerable<Option> Options => [url, token, format];
 
@@ -133,7 +134,7 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
 
     /// <summary>Says in one line why a call failed and what to do.</summary>
     public string Explain(ApprovalsException failure) =>
-        ErrorText.PrefixOf(failure, terminal) + ErrorText.Of(failure, Address, isTokenRenewed, IsPersonal, hasFixedToken);
+        ErrorText.WithCode(ErrorText.Of(failure, errorContext ?? new ErrorContext(Address)), failure, terminal);
 
     /// <summary>The page on which people decide about an approval.</summary>
     public Uri PageOf(Guid id) => new(Address!, $"approvals/{id:D}");
@@ -173,11 +174,38 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
     {
         var http = new HttpClient(through, disposeHandler: true) { BaseAddress = AddressOf(parsed) };
         var bearer = Checked(given ?? (HasToken(parsed) ? GivenToken(parsed) : SavedTokenFor(http.BaseAddress)));
-        hasFixedToken = !string.IsNullOrEmpty(bearer);
         IsPersonal = bearer?.StartsWith(SavedLogin.PersonalPrefix, StringComparison.Ordinal) == true;
+        errorContext = new ErrorContext(Address, parsed)
+        {
+            UrlSource = UrlSourceOf(parsed),
+            TokenSource = TokenSourceOf(parsed, bearer, isEntered: given is not null),
+            IsPersonal = IsPersonal,
+            Environment = Environment,
+        };
         if (bearer is not null)
             http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", bearer);
         return http;
+    }
+
+    private string? UrlSourceOf(ParseResult parsed)
+    {
+        if (UrlOption(parsed) is not null)
+            return url.Name;
+        return Environment("APPROVALS_URL") is null ? null : "APPROVALS_URL";
+    }
+
+    /// <param name="bearer">The fixed token; null if there is none.</param>
+    private TokenSource TokenSourceOf(ParseResult parsed, string? bearer, bool isEntered)
+    {
+        if (HasTokenOption(parsed))
+            return TokenSource.Option;
+        if (isEntered)
+            return TokenSource.Entered;
+        if (GivenToken(parsed) is not null)
+            return TokenSource.Variable;
+        if (renewingToken.Value is not null)
+            return Environment("APPROVALS_TOKEN_FILE") is null ? TokenSource.GitHubActions : TokenSource.File;
+        return bearer is null ? TokenSource.None : TokenSource.SavedKey;
     }
 
     private HttpClient ConnectPatiently(ParseResult parsed) =>
@@ -187,7 +215,6 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
     private ApprovalsClientOptions OptionsOf(ParseResult parsed, string? given = null)
     {
         var source = (given ?? GivenToken(parsed)) is null ? renewingToken.Value : null;
-        isTokenRenewed = source is not null;
         return new ApprovalsClientOptions { Token = source };
     }
 

@@ -14,6 +14,10 @@ public sealed record Refusal(RefusalCode Code, string Detail, IReadOnlyDictionar
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Guid? Running { get; init; }
 
+    /// <summary>With <see cref="RefusalCode.PolicyViolation"/>, the starter's login that belongs to no person.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? UnknownLogin { get; init; }
+
     /// <summary>Also for an approval that the caller may not see, so that nobody learns that it exists.</summary>
     public static Refusal NotFound { get; } = new(RefusalCode.NotFound, "The approval does not exist, or you do not have permission to view it.");
 

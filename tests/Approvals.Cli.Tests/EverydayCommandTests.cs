@@ -74,11 +74,32 @@ public sealed class EverydayCommandTests(RealService service) : IClassFixture<Re
     [Fact]
     public async Task Errors_name_the_cause_and_one_remedy()
     {
-        (await Run.Async(service, "bad", ["status"])).Error.ShouldStartWith("unauthenticated: The token was not accepted.");
+        (await Run.Async(service, "bad", ["status"])).Error.ShouldStartWith("unauthenticated: The token is not valid");
         (await Run.Async(service, Ann, ["comment", FakeService.Id, "hello"])).Error.ShouldContain("with --body");
         var run = await Run.Async(service, Requester, ["request", "--title", "Deploy", "--policy", "nope"]);
         run.Error.ShouldContain("Policy nope does not exist");
         run.Error.ShouldNotMatch("Check the name|Choose a policy with");
+    }
+
+    [Theory]
+    [InlineData("request --title T --approver ops", "--approver 'ops' must be user:NAME")]
+    [InlineData("request --title T --min 0", "--min must ")]
+    [InlineData("request --title T --link x", "--link must ")]
+    [InlineData("request --title T --notify x", "--notify 'x' must ")]
+    [InlineData("request --title T --channel pigeon", "--channel 'pigeon' must ")]
+    [InlineData("request --title T --initiator ann", "--initiator must ")]
+    [InlineData("history --requester ann", "--requester must ")]
+    [InlineData("key create a@b --role requester", "NAME must ")]
+    [InlineData("key create bot --role requester --owner user:ann --calls-per-hour -1", "--calls-per-hour must ")]
+    [InlineData("freeze start --reason Incident --policy nope", "--policy: The policy 'nope' does not exist.")]
+    public async Task Refused_field_is_named_by_its_option(string line, string start)
+    {
+        var token = Tokens.Create("olga", ["operator", "requester"], []);
+
+        var run = await Run.Async(service, token, line.Split(' '));
+
+        run.Exit.ShouldBe(1);
+        run.Error.ShouldStartWith($"invalid-request: {start}", Case.Sensitive);
     }
 
     [Fact]

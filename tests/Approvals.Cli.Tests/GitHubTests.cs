@@ -57,7 +57,8 @@ public sealed class GitHubTests
     public async Task Nothing_is_attached_where_the_app_is_not_known()
     {
         var service = new FakeService().Refuse("GET /api/github/app", HttpStatusCode.NotFound, "not-found", "No GitHub App is configured.");
-        (await Run.WithoutPausesAsync(service, Attach)).ShouldBe(new Run(1, "", "Could not get the GitHub App from the service. Specify the app with --app. not-found: No GitHub App is configured. Error code: not-found.\n"));
+        (await Run.WithoutPausesAsync(service, Attach)).ShouldBe(new Run(
+            1, "", "Could not get the GitHub App from the service. Specify the app with --app. not-found: No GitHub App is configured.\n"));
         service.Calls.ShouldHaveSingleItem();
     }
 

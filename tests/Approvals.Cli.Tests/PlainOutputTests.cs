@@ -81,6 +81,8 @@ public sealed class PlainOutputTests
         const string Problem = """{"status":403,"code":"policy-violation","detail":"No.","errors":{"policy":["Use deploy or refunds."]}}""";
         var service = new FakeService().On("POST /api/approvals", Problem, HttpStatusCode.Forbidden, "application/problem+json");
 
-        (await Run.Async(service, "request", "--title", "Deploy")).Error.ShouldContain("--policy NAME");
+        var run = await Run.Async(service, "request", "--title", "Deploy");
+
+        run.Error.ShouldBe("policy-violation: --policy: No. Use deploy or refunds.\n");
     }
 }

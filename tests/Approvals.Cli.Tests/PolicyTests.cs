@@ -137,7 +137,7 @@ public sealed class PolicyTests : IDisposable
         var run = await Run.Async(service, "policy", command, FileOf("production.json", Written));
 
         run.Exit.ShouldBe(1);
-        run.Error.ShouldEndWith("production.json: invalid-request: timeoutMs: Too short. Error code: invalid-request.\n");
+        run.Error.ShouldEndWith("production.json: invalid-request: timeoutMs: Too short.\n");
     }
 
     [Theory]
@@ -294,7 +294,8 @@ public sealed class PolicyTests : IDisposable
         var service = new FakeService().On(List, """{"items":[]}""").On(Put, Stored())
             .On("PUT /api/policies/staging", """{"status":400,"code":"invalid-request","detail":"No.","errors":{"aprovers":["There is no such field."]}}""", HttpStatusCode.BadRequest, "application/problem+json");
         var run = await Run.Async(service, "policy", "apply", folder.FullName);
-        run.ShouldBe(new Run(1, "", $"{Path.Combine(folder.FullName, "staging.json")}: invalid-request: aprovers: There is no such field. Error code: invalid-request.\n"));
+        var path = Path.Combine(folder.FullName, "staging.json");
+        run.ShouldBe(new Run(1, "", $"{path}: invalid-request: aprovers: There is no such field.\n"));
         service.Calls.ShouldAllBe(call => call.Line == List || call.Line.EndsWith("?dryRun=true", StringComparison.Ordinal));
     }
 

@@ -193,14 +193,14 @@ public sealed class ReadTests
     }
 
     [Theory]
-    [InlineData("unauthenticated", HttpStatusCode.Unauthorized, "The token was not accepted. The token has expired. "
-        + "Set APPROVALS_TOKEN or --token to a valid API key or JWT, or run 'approvals login'.")]
+    [InlineData("unauthenticated", HttpStatusCode.Unauthorized,
+        "The token has expired. Set APPROVALS_TOKEN to a valid API key or token.")]
     [InlineData("self-approval", HttpStatusCode.Forbidden, "The token has expired.")]
     [InlineData("already-decided", HttpStatusCode.Conflict, "The token has expired.")]
     public async Task Refusal_is_one_line_with_its_code_and_what_to_do(string code, HttpStatusCode status, string line)
     {
         var run = await Run.Async(new FakeService().Refuse(Show, status, code, "The token has expired."), "show", FakeService.Id);
-        run.ShouldBe(new Run(1, "", $"{code}: {line} Error code: {code}.\n"));
+        run.ShouldBe(new Run(1, "", $"{code}: {line}\n"));
     }
 
     [Fact]
@@ -210,9 +210,7 @@ public sealed class ReadTests
             "POST /api/approvals", """{"status":400,"code":"invalid-request","detail":"Fields are wrong.","errors":{"approvers":["Must be user:NAME, group:NAME or service:NAME."]}}""",
             HttpStatusCode.BadRequest, "application/problem+json");
         var run = await Run.Async(service, "request", "--title", "Deploy", "--approver", "ann");
-        const string Field = "approvers: Must be user:NAME, group:NAME or service:NAME.";
-        const string Message = $"The server refused the input. {Field} Check --approver.";
-        run.ShouldBe(new Run(1, "", $"invalid-request: {Message} Error code: invalid-request.\n"));
+        run.ShouldBe(new Run(1, "", "invalid-request: --approver must be user:NAME, group:NAME or service:NAME.\n"));
     }
 
     [Fact]
@@ -222,7 +220,7 @@ public sealed class ReadTests
             Show, """{"status":403,"code":"sign-in-required","detail":"Too old."}""", HttpStatusCode.Forbidden, "application/problem+json");
         const string Remedy = "Use the request page, or sign in again in your browser and then run 'approvals login --allow vote'.";
         var run = await Run.Async(service, "show", FakeService.Id);
-        run.ShouldBe(new Run(1, "", $"sign-in-required: Too old. {Remedy} Error code: sign-in-required.\n"));
+        run.ShouldBe(new Run(1, "", $"sign-in-required: Too old. {Remedy}\n"));
     }
 
     [Fact]
@@ -245,8 +243,9 @@ public sealed class ReadTests
         using var http = new HttpClient(new FakeService()) { BaseAddress = new Uri("http://elsewhere:1234/") };
         var client = new Client.ApprovalsClient(http, new Client.ApprovalsClientOptions { MaxAttempts = 1 });
         var failure = await Should.ThrowAsync<Client.ApprovalsException>(() => client.GetAsync(Guid.Empty));
-        Output.ErrorText.Of(failure, http.BaseAddress, isTokenRenewed: false, isPersonal: false, hasToken: false)
-            .ShouldBe("Cannot reach http://elsewhere:1234/: Connection refused (elsewhere:1234). Check --url or APPROVALS_URL, and make sure the server is running.");
+        Output.ErrorText.Of(failure, new Errors.ErrorContext(http.BaseAddress))
+            .ShouldBe("Cannot reach http://elsewhere:1234/: Connection refused (elsewhere:1234). "
+                + "Set APPROVALS_URL or --url to the URL of a running server.");
     }
 
     [Theory]

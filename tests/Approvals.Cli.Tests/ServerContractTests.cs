@@ -77,7 +77,7 @@ public sealed class ServerContractTests(RealService service) : IClassFixture<Rea
 
         var key = (string)(await JsonAsync(Operator, "key", "create", "deployer", "--role", "requester"))["key"]!;
         var id = IdOf(await JsonAsync(key, "request", "--title", "Deploy 4723", "--initiator", "user:bob"));
-        (await Run.Async(service, key, ["redeem", id, "--audience", "vault"])).Error.ShouldEndWith(" Error code: not-decided.\n");
+        (await Run.Async(service, key, ["redeem", id, "--audience", "vault"])).Error.ShouldStartWith("not-decided: ");
         await OutputAsync(Ann, "approve", id);
         (await OutputAsync(key, "redeem", id, "--audience", "vault")).ShouldMatch(@"^eyJ[\w-]+\.[\w-]+\.[\w-]+\n$");
         var shown = await OutputAsync(Operator, "show", id);

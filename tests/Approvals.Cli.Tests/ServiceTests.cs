@@ -120,7 +120,7 @@ public sealed partial class ServiceTests(RealService service) : IClassFixture<Re
     {
         var run = await AsAsync("wrong", $"script -qec '{command}' /dev/null");
 
-        run.Output.ShouldContain("Error code: unauthenticated.");
+        run.Output.Contains(" (unauthenticated)", StringComparison.Ordinal).ShouldBe(!isFirst, run.Output);
         run.Output.Contains("unauthenticated: The token", StringComparison.Ordinal).ShouldBe(isFirst, run.Output);
     }
 

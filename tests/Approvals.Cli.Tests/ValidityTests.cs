@@ -77,7 +77,7 @@ public sealed class ValidityTests
     public async Task Refused_token_says_why(string code, HttpStatusCode status, int exit)
     {
         var run = await Run.Async(new FakeService().Refuse(Redeem, status, code, "No token."), "redeem", FakeService.Id, "--audience", "vault");
-        run.ShouldBe(new Run(exit, "", $"{code}: No token. Error code: {code}.\n"));
+        run.ShouldBe(new Run(exit, "", $"{code}: No token.\n"));
     }
 
     [Theory]

@@ -31,7 +31,7 @@ internal static class RequestCreation
         }
         catch (ArgumentException wrong)
         {
-            throw new UsageException($"--idempotency-key: {wrong.Message}");
+            throw new UsageException($"--idempotency-key: {wrong.Message.Split(" (Parameter ")[0]}");
         }
         catch (ApprovalsException unknown) when (unknown.OutcomeUnknown)
         {

@@ -97,6 +97,6 @@ internal sealed class DeviceSignIn(HttpClient http, Terminal terminal, TimeProvi
 
     private InvalidOperationException Failure(HttpStatusCode? status, JsonElement answer) => new(
         TextOf(answer, "error_description") is { } reason ? $"{HiddenCharacters.MarkLine(reason)} To try again, run 'approvals login'."
-        : status is null ? $"Cannot reach {http.BaseAddress}. Check --url or APPROVALS_URL, and make sure the server is running."
+        : status is null ? $"Cannot reach {http.BaseAddress}. Set APPROVALS_URL or --url to the URL of a running server."
         : $"{http.BaseAddress} answered the sign-in with status {status:D}. Check --url or APPROVALS_URL, or try again later.");
 }

@@ -1,76 +1,45 @@
 using System.Net;
 using System.Text.Json;
+using Approvals.Cli.Errors;
 using Approvals.Client;
+using Approvals.Client.Contracts;
 
 namespace Approvals.Cli.Output;
 
 /// <summary>Says in one line what went wrong and what to do.</summary>
 internal static class ErrorText
 {
-    /// <summary>The server's general advice about an unavailable policy. The advice in the field replaces it.</summary>
-    private const string PolicyRemedy = " Check the name, or ask an operator for access.";
+    /// <summary>The server's general advice about an unavailable policy. The field's list of available policies replaces it.</summary>
+    private static readonly string[] GeneralPolicyAdvice =
+        [" A policy can limit who can request.", " Check the name, or ask an operator for access."];
 
-    /// <summary>The options that set the fields of a request or vote.</summary>
-    private static readonly Dictionary<string, string> OptionOfField = new(StringComparer.Ordinal)
+    /// <summary>Explains a failed call in one sentence, followed by one remedy.</summary>
+    public static string Of(ApprovalsException failure, ErrorContext context) => failure switch
     {
-        ["policy"] = "--policy",
-        ["title"] = "--title",
-        ["initiator"] = "--initiator",
-        ["approvers"] = "--approver",
-        ["requireMinApprovers"] = "--min",
-        ["timeoutMs"] = "--timeout",
-        ["timeoutAction"] = "--on-timeout",
-        ["validForMs"] = "--valid-for",
-        ["notifyUsers"] = "--notify",
-        ["notifyChannels"] = "--channel",
-        ["comment"] = "--comment",
-        ["reason"] = "--reason",
-    };
-
-    /// <param name="service">The address that the request went to.</param>
-    /// <param name="isTokenRenewed">Whether the token came from a file or from GitHub Actions.</param>
-    /// <param name="isPersonal">Whether the token is that of a personal sign-in.</param>
-    /// <param name="hasToken">Whether a fixed token was sent.</param>
-    public static string Of(ApprovalsException failure, Uri? service, bool isTokenRenewed, bool isPersonal, bool hasToken)
-    {
-        var isRefused = hasToken && !isPersonal && failure.Status == HttpStatusCode.Unauthorized;
-        var introduction = isRefused ? "The token was not accepted. " : "";
-        return introduction + Explain(failure, service, isTokenRenewed, isPersonal) + CodeOf(failure);
-    }
-
-    private static string Explain(ApprovalsException failure, Uri? service, bool isTokenRenewed, bool isPersonal) => failure switch
-    {
-        { Status: HttpStatusCode.Unauthorized } when isPersonal => "Your sign-in has ended. Run 'approvals login' again.",
-        { Code: ErrorCodes.Forbidden } when !isPersonal && failure.Message.Contains("approver role", StringComparison.Ordinal) =>
-            $"{MessageOf(failure)} To vote as yourself, run 'approvals login --allow vote'.",
-        { Code: ErrorCodes.Forbidden } when isPersonal && NeedsAdministration(failure.Message) =>
-            $"{MessageOf(failure)} If you have that role, run 'approvals login --allow admin'.",
-        { Code: ErrorCodes.SignInRequired } when !failure.Message.Contains("approvals login", StringComparison.Ordinal) =>
-            $"{MessageOf(failure)} Use the request page, or sign in again in your browser and then run 'approvals login --allow vote'.",
-        { Status: null } when TlsFailure.Explain(failure.InnerException) is { } handshake =>
-            $"Cannot reach {service}: {OnOneLine(handshake)}",
-        { Status: null } => $"Cannot reach {service}: {OnOneLine(Innermost(failure).Message)} Check --url or APPROVALS_URL, and make sure the server is running.",
         { Code: ErrorCodes.TokenUnavailable } => OnOneLine(failure.Message),
-        { Status: HttpStatusCode.Unauthorized } when isTokenRenewed =>
-            $"{MessageOf(failure)} The token came from APPROVALS_TOKEN_FILE or APPROVALS_OIDC_AUDIENCE.",
-        { Status: HttpStatusCode.Unauthorized } =>
-            $"{MessageOf(failure)} Set APPROVALS_TOKEN or --token to a valid API key or JWT, or run 'approvals login'.",
-        { Status: HttpStatusCode.NotFound, Problem: null } => $"{service} is not an Approvals server, or is running an older version. Check --url or APPROVALS_URL.",
-        { RetryAfter: { } after } => $"{MessageOf(failure)} Try again in {Math.Ceiling(after.TotalSeconds)} s.",
-        _ => MessageOf(failure) + FixOf(failure),
+        { Status: null } => Unreachable(failure, context),
+        { Status: HttpStatusCode.Unauthorized } => TokenError.Describe(OnOneLine(failure.Message), context),
+        { Status: HttpStatusCode.NotFound, Problem: null } =>
+            $"{context.Server} is not an Approvals server, or is running an older version. {UrlRemedy(context)}",
+        { Problem: { Errors.Count: > 0 } problem } => OfFields(problem, context),
+        _ => $"{OnOneLine(failure.Message)} {RemedyOf(failure, context)}".TrimEnd(),
     };
 
     /// <summary>Names the fields of a file that the server refused. No option can correct them.</summary>
-    public static string OfFile(string path, ApprovalsException failure, Terminal terminal) =>
-        $"{path}: {PrefixOf(failure, terminal)}{MessageOf(failure, introduction: "")}{CodeOf(failure)}";
-
-    /// <summary>Scripts read the code before the message, as version 0.4.0 wrote it, or after it, as version 0.5.0 did.</summary>
-    /// <returns>Nothing for a terminal, and if the failure is not a response of the server.</returns>
-    public static string PrefixOf(ApprovalsException failure, Terminal terminal) => failure switch
+    public static string OfFile(string path, ApprovalsException failure, Terminal terminal)
     {
-        { Status: null } or { Code: ErrorCodes.TokenUnavailable } or { Status: HttpStatusCode.NotFound, Problem: null } => "",
-        _ when terminal.IsErrorTerminal => "",
-        _ => $"{failure.Code}: ",
+        var errors = failure.Problem?.Errors;
+        var message = errors is { Count: > 0 } ? FieldErrors.Describe(errors, parsed: null) : OnOneLine(failure.Message);
+        return $"{path}: {WithCode(message, failure, terminal)}";
+    }
+
+    /// <summary>Adds the server's error code: first for a script, and last for a person at a terminal.</summary>
+    public static string WithCode(string message, ApprovalsException failure, Terminal terminal) => failure switch
+    {
+        { Status: null } or { Code: ErrorCodes.TokenUnavailable } or { Status: HttpStatusCode.NotFound, Problem: null } => message,
+        _ when !terminal.IsErrorTerminal => $"{failure.Code}: {message}",
+        { Problem: null } => message,
+        _ => $"{message} ({failure.Code})",
     };
 
     /// <summary>What is wrong with a text that is no JSON, and in which line.</summary>
@@ -84,48 +53,59 @@ internal static class ErrorText
         return OnOneLine(fault.LineNumber is { } line ? $"line {line + 1}: {message}" : message);
     }
 
+    /// <summary>Joins the lines, and adds a missing period. A final URL gets none, because the period would become a part of it.</summary>
     public static string OnOneLine(string text)
     {
         var line = string.Join(' ', text.Split((char[]?)['\r', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries));
-        return line.Length == 0 || line[^1] is '.' or '?' or '!' ? line : line + ".";
+        var endsWithUrl = line[(line.LastIndexOf(' ') + 1)..].Contains("://", StringComparison.Ordinal);
+        return line.Length == 0 || endsWithUrl || line[^1] is '.' or '?' or '!' ? line : line + ".";
     }
 
-    private static string FixOf(ApprovalsException failure)
+    private static string Unreachable(ApprovalsException failure, ErrorContext context)
     {
-        var fields = failure.Problem?.Errors?.Keys.Select(field => field.Split('[', '.')[0]) ?? [];
-        return fields.Select(field => OptionOfField.GetValueOrDefault(field)).OfType<string>().Distinct().ToList() switch
-        {
-            ["--policy"] when HasPolicyRemedy(failure) => "",
-            ["--policy"] => " Choose a policy with --policy NAME.",
-            [_, ..] options => $" Check {string.Join(", ", options)}.",
-            _ when failure.Code == ErrorCodes.Forbidden => " Run 'approvals whoami' to see your roles.",
-            _ when failure.Message.StartsWith("The approval does not exist", StringComparison.Ordinal) =>
-                " Run 'approvals list' or 'approvals history' to see your requests.",
-            _ => "",
-        };
+        if (TlsFailure.Explain(failure.InnerException) is { } handshake)
+            return $"Cannot reach {context.Server}: {OnOneLine(handshake)}";
+        return $"Cannot reach {context.Server}: {OnOneLine(Innermost(failure).Message)} {UrlRemedy(context)}";
     }
 
-    private static bool HasPolicyRemedy(ApprovalsException failure) =>
-        failure.Problem?.Detail?.Contains(PolicyRemedy, StringComparison.Ordinal) == true;
+    private static string UrlRemedy(ErrorContext context) => context.UrlSource is null
+        ? "Set APPROVALS_URL or --url to the URL of a running server."
+        : $"Check that {context.UrlSource} is the URL of a running server.";
 
-    private static bool NeedsAdministration(string message) =>
-        message.Contains("operator role", StringComparison.Ordinal) || message.Contains("auditor role", StringComparison.Ordinal);
-
-    /// <summary>The server's error code ends the line, so that users can look it up.</summary>
-    private static string CodeOf(ApprovalsException failure) =>
-        failure is { Problem: null } or { Code: ErrorCodes.TokenUnavailable } ? "" : $" Error code: {failure.Code}.";
-
-    /// <param name="introduction">The text before a list of refused fields.</param>
-    private static string MessageOf(ApprovalsException failure, string introduction = "The server refused the input. ")
+    private static string OfFields(Problem problem, ErrorContext context)
     {
-        if (failure.Problem is not { Errors: { Count: > 0 } errors } problem)
-            return OnOneLine(failure.Message);
-        // The field lists the available policies. Only the detail says why the named policy is not among them.
-        if (failure.Code == ErrorCodes.PolicyViolation && errors.TryGetValue("policy", out var advice))
-            return OnOneLine($"{problem.Detail?.Replace(PolicyRemedy, "", StringComparison.Ordinal)} {string.Join(' ', advice)}");
-        var fields = errors.SelectMany(field => field.Value.Select(message => $"{field.Key}: {message}"));
-        return OnOneLine(introduction + string.Join(' ', fields));
+        var errors = problem.Errors!;
+        if (problem.Code == ErrorCodes.PolicyViolation && errors.ContainsKey("initiator"))
+            return InitiatorError.Describe(problem.Detail ?? "", context);
+        if (problem.Code != ErrorCodes.PolicyViolation || !errors.TryGetValue("policy", out var advice))
+            return FieldErrors.Describe(errors, context.Parsed);
+
+        var cause = problem.Detail ?? "";
+        foreach (var sentence in GeneralPolicyAdvice)
+            cause = cause.Replace(sentence, "", StringComparison.Ordinal);
+        var message = $"{cause} {string.Join(' ', advice)}";
+        return FieldErrors.Describe(new Dictionary<string, string[]>(StringComparer.Ordinal) { ["policy"] = [message] }, context.Parsed);
     }
+
+    /// <returns>An empty string if the server's message needs no addition.</returns>
+    private static string RemedyOf(ApprovalsException failure, ErrorContext context) => failure switch
+    {
+        { Code: ErrorCodes.Forbidden } when !context.IsPersonal && Mentions(failure, "approver role") =>
+            "To vote as yourself, run 'approvals login --allow vote'.",
+        { Code: ErrorCodes.Forbidden } when context.IsPersonal && NeedsAdministration(failure) =>
+            "If you have that role, run 'approvals login --allow admin'.",
+        { Code: ErrorCodes.SignInRequired } when !Mentions(failure, "approvals login") =>
+            "Use the request page, or sign in again in your browser and then run 'approvals login --allow vote'.",
+        { RetryAfter: { } after } when !Mentions(failure, "Try again") => $"Try again in {Math.Ceiling(after.TotalSeconds)} s.",
+        { Code: ErrorCodes.Forbidden } => "Run 'approvals whoami' to see your roles.",
+        _ when Mentions(failure, "The approval does not exist") => "Run 'approvals list' or 'approvals history' to see your requests.",
+        _ => "",
+    };
+
+    private static bool NeedsAdministration(ApprovalsException failure) =>
+        Mentions(failure, "operator role") || Mentions(failure, "auditor role");
+
+    private static bool Mentions(ApprovalsException failure, string words) => failure.Message.Contains(words, StringComparison.Ordinal);
 
     private static Exception Innermost(Exception exception) => exception.InnerException is { } inner ? Innermost(inner) : exception;
 }

@@ -244,11 +244,15 @@ internal sealed class Exchange(HttpClient http, ApprovalsClientOptions options)
         var problem = await ProblemAsync(response, cancellationToken).ConfigureAwait(false);
         var message = problem?.Detail ?? problem?.Title ?? $"The server returned HTTP {(int)response.StatusCode}.";
         // Logs and the results of jobs show only the message.
-        var fields = problem?.Errors?.Select(field => $" {field.Key}: {string.Join(' ', field.Value)}") ?? [];
+        var fields = problem?.Errors?.Where(field => !IsRepeated(field.Value))
+            .Select(field => $" {field.Key}: {string.Join(' ', field.Value)}") ?? [];
         return new ApprovalsException(message + string.Concat(fields), response.StatusCode, problem, RetryAfter(response))
         {
             IsWithinTokenGrace = response.StatusCode == HttpStatusCode.Unauthorized && Source is not null && grace.RecordFault(),
         };
+
+        bool IsRepeated(string[] remedy) =>
+            problem?.Code == ErrorCodes.PolicyViolation && message.EndsWith(string.Join(' ', remedy), StringComparison.OrdinalIgnoreCase);
     }
 
     private static async Task<Problem?> ProblemAsync(HttpResponseMessage response, CancellationToken cancellationToken)

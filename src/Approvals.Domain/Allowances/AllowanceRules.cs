@@ -16,7 +16,8 @@ internal static class AllowanceRules
         if (context.Approval!.Request.Allowance is { } offer)
         {
             errors.Add("allowance.uses", $"Must be at most {offer.Uses}, the limit set by the policy.", when: asked.Uses > offer.Uses);
-            errors.Add("allowance.forMs", $"Must be at most {offer.ForMs}, the limit set by the policy.", when: asked.ForMs > offer.ForMs);
+            errors.Add(
+                "allowance.forMs", $"Must be at most {offer.ForMs} ms, the limit set by the policy.", when: asked.ForMs > offer.ForMs);
         }
         else
         {

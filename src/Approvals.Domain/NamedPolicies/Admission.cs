@@ -143,7 +143,7 @@ public sealed record Admission
             && InitiatorRequirement.UnmetBy(request, starters, policy.AcceptsAnyInitiator) is { } unmet)
         {
             var fields = new Dictionary<string, string[]>(StringComparer.Ordinal) { ["initiator"] = [unmet.Remedy] };
-            return Refuse(caller, $"Policy {policy.Name} {unmet.Message}", fields);
+            return Refuse(caller, $"Policy {policy.Name} {unmet.Message}", fields, unmet.Login);
         }
 
         return Accept(WithVetoChannels(request, policy, defaults), caller);
@@ -151,7 +151,7 @@ public sealed record Admission
 
     private static string ConflictOf(string field, NamedPolicy policy) => field == "validForMs"
         ? $"Policy {policy.Name} allows at most {policy.Document.ValidForMs} ms."
-        : $"This field is set by policy {policy.Name}.";
+        : $"Policy {policy.Name} sets this value. Remove it from the request.";
 
     private static Admission Accept(ApprovalRequest request, Caller caller)
     {
@@ -170,7 +170,10 @@ public sealed record Admission
             ? request with { NotifyChannels = [.. defaults.DefaultChannels.Union(request.NotifyChannels, StringComparer.Ordinal)] }
             : request;
 
-    /// <summary>Who may not ask at all learns nothing of the policies.</summary>
-    private static Admission Refuse(Caller caller, string message, IReadOnlyDictionary<string, string[]> errors) =>
-        new() { Refusal = Guard.MustHaveRole(caller, Roles.Requester)?.Refusal ?? new Refusal(RefusalCode.PolicyViolation, message, errors) };
+    /// <summary>A caller without the requester role learns nothing about the policies.</summary>
+    private static Admission Refuse(Caller caller, string message, IReadOnlyDictionary<string, string[]> errors, string? login = null)
+    {
+        var violation = new Refusal(RefusalCode.PolicyViolation, message, errors) { UnknownLogin = login };
+        return new Admission { Refusal = Guard.MustHaveRole(caller, Roles.Requester)?.Refusal ?? violation };
+    }
 }

@@ -31,6 +31,9 @@ public sealed record Problem(ErrorKind Kind, string Detail, IReadOnlyDictionary<
     /// <inheritdoc cref="ProblemDocument.Running"/>
     public Guid? Running { get; init; }
 
+    /// <summary>The path of the page that solves the problem. Its URL ends the detail and each field's messages.</summary>
+    public string? RemedyPage { get; init; }
+
     public int Status => OtherStatus ?? Kind.Status;
 
     public Task ExecuteAsync(HttpContext httpContext)
@@ -56,14 +59,25 @@ public sealed record Problem(ErrorKind Kind, string Detail, IReadOnlyDictionary<
         Type = httpContext.Links().To(Kind.Type),
         Title = Kind.Title,
         Status = Status,
-        Detail = DetailFor(httpContext),
+        Detail = WithLink(DetailFor(httpContext), httpContext),
         Code = Kind.Code,
         TraceId = TraceIdOf(httpContext),
-        Errors = Errors is { Count: > 0 } ? Errors : null,
+        Errors = ErrorsFor(httpContext),
         Approval = Approval is null ? null : httpContext.StartCheck().ViewOf(Approval),
         AppliesItself = AppliesItself ? true : null,
         Running = Running,
     };
+
+    private Dictionary<string, string[]>? ErrorsFor(HttpContext context)
+    {
+        if (Errors is not { Count: > 0 })
+            return null;
+        return Errors.ToDictionary(
+            field => field.Key, field => Array.ConvertAll(field.Value, message => WithLink(message, context)), StringComparer.Ordinal);
+    }
+
+    private string WithLink(string text, HttpContext context) =>
+        RemedyPage is null ? text : $"{text.TrimEnd('.')}: {context.Links().To(RemedyPage, context.Request)}";
 
     private string DetailFor(HttpContext context) => ReferenceEquals(this, Problems.Unauthenticated)
         ? context.Features.Get<RefusedApiKey>()?.Detail ?? context.Features.Get<RefusedWorkloadToken>()?.Detail ?? Detail

@@ -28,6 +28,7 @@ public static class Problems
                 problem with { Approval = approval },
             RefusalCode.Frozen => problem with { Approval = approval, RetryAfter = 1 },
             RefusalCode.InProgress => problem with { Approval = approval, RetryAfter = 1, Running = refusal.Running },
+            _ when refusal.UnknownLogin is { } login => problem with { RemedyPage = $"/people/edit?login={Uri.EscapeDataString(login)}" },
             _ => problem,
         };
     }

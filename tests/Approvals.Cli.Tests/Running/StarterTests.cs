@@ -62,6 +62,56 @@ public sealed class StarterTests(RealService service) : IClassFixture<RealServic
     }
 
     [Fact]
+    public async Task Refusal_of_an_unknown_login_links_to_the_person_form()
+    {
+        var run = await scripts.RunAsync($"{await AskUnderPolicyAsync()} -- true", [.. GitHub("tom+ci", "push"), await PolicyKeyAsync()]);
+
+        run.ShouldBe(new Run(
+            1, "", "policy-violation: Policy deploy requires an initiator, but no known person has the name or login tom+ci. "
+            + $"An operator can add the login to a person on the People page: {service.Url}/people/edit?login=tom%2Bci\n"));
+        scripts.Folder.Write("gate.json", """{"id":"w","jobs":[{"id":"gate","type":"approval","config":{"title":"Deploy"}}]}""");
+        var workflow = await scripts.RunAsync("approvals workflow run gate.json", [.. GitHub("tom+ci", "push"), await PolicyKeyAsync()]);
+        workflow.Error.Split("/people/edit?login=tom%2Bci").Length.ShouldBe(2, workflow.Error);
+    }
+
+    [Theory]
+    [InlineData("github-merge-queue[bot]", "merge_group", "a bot started this run")]
+    [InlineData("former-colleague", "schedule", "a schedule started this run")]
+    [InlineData(null, null, "this CI run names no user")]
+    public async Task Run_that_no_person_started_passes_with_the_option_in_its_error(string? actor, string? trigger, string cause)
+    {
+        const string Option = "--initiator \"user:$(git log -1 --format=%ae)\"";
+        await SignInAsync(AnnLee);
+        await scripts.RunAsync($"git init -q shop; cd shop; git -c user.name=a -c user.email={AnnLee} commit -q --allow-empty -m a");
+        var ask = $"cd shop; {await AskUnderPolicyAsync()}";
+        var platform = actor is null ? [("JENKINS_URL", "https://jenkins.example.com/")] : GitHub(actor, trigger!);
+        (string, string)[] job = [.. platform, await PolicyKeyAsync()];
+
+        var refused = await scripts.RunAsync($"{ask} -- true", job);
+        var asked = await scripts.RunAsync($"{ask} {Option} --wait-for 0s -- true", job);
+
+        var line = $"policy-violation: The policy requires an initiator, but {cause}. To name the commit's author, add {Option}\n";
+        refused.ShouldBe(new Run(1, "", line));
+        asked.Exit.ShouldBe(13, asked.Error);
+        var id = Approver.IdIn(asked.Error)!;
+        await ExpectSelfApprovalAsync(id, AnnLee);
+        var others = (await scripts.Ann.GetAsync(id))["alsoStartedBy"]?.AsArray().Select(name => (string?)name) ?? [];
+        others.ShouldBe(actor is null ? [] : [$"user:{actor}"]);
+    }
+
+    [Fact]
+    public async Task Bot_that_wrote_the_commit_is_no_initiator_and_gets_no_link()
+    {
+        var ask = $"{await AskUnderPolicyAsync()} --initiator 'user:1+dependabot[bot]@users.noreply.github.com' -- true";
+
+        var run = await scripts.RunAsync(ask, [.. GitHub("dependabot[bot]", "push"), await PolicyKeyAsync()]);
+
+        run.Exit.ShouldBe(1);
+        run.Error.ShouldContain("only a bot started this run. Set the initiator to the person");
+        run.Error.ShouldNotContain("/people");
+    }
+
+    [Fact]
     public async Task Dry_run_says_who_would_be_excluded()
     {
         await SignInAsync(AnnLee);
@@ -227,6 +277,20 @@ public sealed class StarterTests(RealService service) : IClassFixture<RealServic
         DefaultRequestHeaders = { Authorization = new("Bearer", Tokens.Create(user, ["approver"], ["ops"])) },
     };
 
+    private async Task<string> AskUnderPolicyAsync()
+    {
+        scripts.Folder.Write("deploy.json", """{"requesters":["service:deployer"],"approvers":["group:ops"],"requireInitiator":true}""");
+        var admin = ("APPROVALS_TOKEN", Tokens.Create("oliver", ["operator"], []));
+        var applied = await scripts.RunAsync("approvals policy apply deploy.json", admin);
+        applied.Exit.ShouldBe(0, applied.Error);
+        return "approvals run --policy deploy";
+    }
+
+    private Task<(string, string)> PolicyKeyAsync() => KeyAsync(scripts, "deployer");
+
+    private static (string, string)[] GitHub(string actor, string trigger) =>
+        [("GITHUB_ACTIONS", "true"), ("GITHUB_ACTOR", actor), ("GITHUB_EVENT_NAME", trigger)];
+
     private static IEnumerable<(string, string)> VariablesOf(string platform)
     {
         var cases = JsonNode.Parse(File.ReadAllText(Path.Combine(Built.Root, "tests/ci-starters.json")))!["cases"]!.AsArray();
@@ -235,10 +299,10 @@ public sealed class StarterTests(RealService service) : IClassFixture<RealServic
             .Append(("PYTHONPATH", Path.Combine(Built.Root, "clients/python/src")));
     }
 
-    private static async Task<(string, string)> KeyAsync(RunScripts against)
+    private static async Task<(string, string)> KeyAsync(RunScripts against, string name = "ci")
     {
         var admin = ("APPROVALS_TOKEN", Tokens.Create("oliver", ["operator"], []));
-        var key = await against.RunAsync("approvals key create ci --role requester -o json", admin);
+        var key = await against.RunAsync($"approvals key create {name} --role requester -o json", admin);
         return ("APPROVALS_TOKEN", (string)JsonNode.Parse(key.Output)!["key"]!);
     }
 

@@ -42,6 +42,7 @@ public sealed class StarterTests
         var refused = await CreateAsync(site, Login);
         ShouldBeProblem(refused, 403, "policy-violation");
         refused.Text.ShouldContain("No known person has the name or login annlee-acme.");
+        refused.Json.GetProperty("detail").GetString()!.ShouldMatch(@": https?://\S+/people/edit\?login=annlee-acme$");
 
         var given = await SetLoginsAsync(site, AnnName, "AnnLee-Acme", "user:alee", "alee");
         NamesIn(given.Json, "logins").ShouldBe(["alee", Login]);
