@@ -79,6 +79,7 @@ public sealed partial class ServiceTests(RealService service) : IClassFixture<Re
         // What a shell starts in the background ignores Ctrl-C, and so would everything that the tests start when they run there.
         using var shell = new Shell("exec env --default-signal=INT approvals request --title 'Deploy 4714' --approver group:ops --wait", As(Requester));
         var id = await IdInAsync(shell);
+        await shell.SaysAsync("--idempotency-key ");
         var key = shell.Error.Split("--idempotency-key ")[1].Split('\n')[0];
         shell.Send("INT");
         (await shell.EndAsync()).Exit.ShouldBe(130);

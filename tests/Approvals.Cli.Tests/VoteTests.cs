@@ -71,7 +71,7 @@ public sealed class VoteTests
         (await Run.Async(service, "show", FakeService.Id)).Output.ShouldContain(Warning);
         (await Run.Async(service, "request", "--title", "Deploy")).Output.ShouldContain(Warning);
         (await Run.Async(service, "request", "--title", "Deploy", "--dry-run")).Output.ShouldContain(Warning);
-        (await Run.Async(service, "request", "--title", "Deploy", "--wait")).Error.ShouldContain(Warning + "\nWaiting for");
+        (await Run.Async(service, "request", "--title", "Deploy", "--wait")).Error.ShouldMatch($"^Waiting for .*\n.*\n{Warning}\n");
         (await Run.Async(service, "approve", FakeService.Id)).Error.ShouldStartWith(Warning + "\n");
         service.Calls[^1].Line.ShouldBe($"POST {Path}/approve");
     }

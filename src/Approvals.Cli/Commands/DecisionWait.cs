@@ -116,6 +116,8 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
         {
             if (approval.IsWaiting || approval.IsFrozen)
                 approval = await WaitAsync(approval, stop.Token, cancellationToken);
+            // A request that was decided immediately has no line with a link.
+            session.Terminal.TellNotes();
             if (approval.IsFrozen || approval.Status != ApprovalStatus.Approved || IsFollowedByStart)
                 return approval;
             var id = approval.Id;
@@ -133,10 +135,11 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
         var stillPending = pending.IsFrozen ? $" {howToResume}" : $" The request is still pending. {howToResume}";
         var isReady = pending.IsFrozen || pending.Hold is { Ready: true };
         var deadline = pending.Deadline is null || isReady ? "" : $" until {Format.Time(pending.Deadline)}";
-        if (ApprovalView.UncheckedRules(pending.Unchecked) is { } rules)
-            session.Terminal.Tell(new Rows(rules));
         var awaited = pending.IsFrozen ? "the end of a freeze" : ApprovalView.WaitingOn(pending);
         session.Terminal.Tell($"Waiting for {awaited}{deadline}: {session.PageOf(pending.Id)}");
+        session.Terminal.TellNotes();
+        if (ApprovalView.UncheckedRules(pending.Unchecked) is { } rules)
+            session.Terminal.Tell(new Rows(rules));
         if (pending.WindowEnd is not null)
             session.Terminal.Tell($"The start window ends at {Format.Time(pending.WindowEnd)}.");
         try

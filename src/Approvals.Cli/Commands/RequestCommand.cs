@@ -40,6 +40,7 @@ internal static class RequestCommand
                 var api = session.Api(parsed);
                 var preview = await session.Starters.SendAsync(request, body => api.PreviewAsync(body, claims, cancellationToken));
                 session.Print(parsed, ApprovalView.Preview(preview));
+                session.Terminal.TellNotes();
                 return ExitCodes.Ok;
             }
 
@@ -47,16 +48,15 @@ internal static class RequestCommand
                 await SignInExpiry.CheckAsync(session, session.PatientApi(parsed), request, parsed.GetValue(limit), cancellationToken);
             var client = isWaiting ? session.PatientClient(parsed) : session.Client(parsed);
             var chosen = parsed.GetValue(key) ?? Guid.NewGuid().ToString("N");
-            // It is said before the request is sent, because whoever is interrupted from then on needs it to find the same request again.
-            if (isWaiting && !isWithdrawn && parsed.GetValue(key) is null)
-                session.Terminal.Tell($"To resume after an interruption, run the command again with --idempotency-key {chosen}");
-
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
             await using var parent = isWithdrawn ? ParentProcess.OnEnd(stop.Cancel) : null;
             var approval = await RequestCreation.CreateAsync(session, request, CreateAsync, chosen, isWithdrawn, stop.Token);
+            if (isWaiting && !isWithdrawn && parsed.GetValue(key) is null)
+                session.Terminal.Note($"To resume after an interruption, run the command again with --idempotency-key {chosen}");
             if (isWaiting)
                 return await new DecisionWait(session, client, parsed.GetValue(limit), isWithdrawn, parsed.GetValue(audience)).RunAsync(parsed, approval, stop.Token);
             session.Print(parsed, ApprovalView.Details(approval, session.PageOf(approval.Id)));
+            session.Terminal.TellNotes();
             return ExitCodes.Ok;
 
             Task<Approval> CreateAsync(CreateApproval body, string name, CancellationToken token) =>

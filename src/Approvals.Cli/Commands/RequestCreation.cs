@@ -26,7 +26,7 @@ internal static class RequestCreation
             for (var next = key + "+"; approval.IsWithdrawn; next += "+")
                 approval = await SendAsync(next);
             if (approval.NotBefore < approval.CreatedAt)
-                session.Terminal.Tell("The start time is in the past, so it does not delay this request. Check its date and offset.");
+                session.Terminal.Note("The start time is in the past, so it does not delay this request. Check its date and offset.");
             return approval;
         }
         catch (ArgumentException wrong)
@@ -43,7 +43,7 @@ internal static class RequestCreation
             throw;
         }
 
-        Task<Approval> SendAsync(string next) => session.Starters.CreateAsync(request, next, CallAsync, session.Terminal.Tell);
+        Task<Approval> SendAsync(string next) => session.Starters.CreateAsync(request, next, CallAsync, session.Terminal.Note);
 
         Task<Approval> CallAsync(CreateApproval body, string name)
         {

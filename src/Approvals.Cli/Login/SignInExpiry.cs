@@ -29,7 +29,7 @@ internal static class SignInExpiry
         // A hotfix must exist before an operator can exempt it.
         if (unlimited.Hold?.Kind == "freeze" && !(request.NotBefore > caller.SignInExpiresAt))
         {
-            session.Terminal.Tell($"Warning: Your sign-in expires at {expiry}, before the freeze ends. Ask an operator for an exemption.");
+            session.Terminal.Note($"Warning: Your sign-in expires at {expiry}, before the freeze ends. Ask an operator for an exemption.");
             return;
         }
 

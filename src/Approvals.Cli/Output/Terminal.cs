@@ -20,6 +20,7 @@ internal sealed partial class Terminal
     private const int PollHangUp = 0x10;
 
     private readonly TextReader input;
+    private readonly List<string> notes = [];
     private readonly bool isPlain;
     private bool hasProgress;
 
@@ -70,6 +71,16 @@ internal sealed partial class Terminal
             Messages.WriteLine(line);
         else
             Error.WriteLine(line);
+    }
+
+    /// <summary>Keeps a line for <see cref="TellNotes"/>, so that it follows the request's link, and is dropped after a refusal.</summary>
+    public void Note(string line) => notes.Add(line);
+
+    /// <summary>Writes the notes that have not been written yet to standard error.</summary>
+    public void TellNotes()
+    {
+        notes.ForEach(Tell);
+        notes.Clear();
     }
 
     /// <summary>Shows at a terminal that something is going on, until the work is done.</summary>

@@ -94,10 +94,17 @@ internal sealed class AutomaticPins
     /// <returns>Nothing if there are none.</returns>
     public IEnumerable<string> ListFiles(IEnumerable<string> others)
     {
-        var paths = Named(Files).Select(file => file.Path).Concat(others);
-        var names = paths.Select(KeyOf).Concat(Patterns).Distinct(StringComparer.Ordinal).ToList();
+        var names = NamesWith(others);
         var label = Checkouts.Report is null ? "Pinned" : "Also pinned";
         return names.Count == 0 ? [] : [$"{label}: {CheckoutReport.List(names, names.Count)}."];
+    }
+
+    /// <summary>The names and patterns of the files that are pinned with or without a checkout.</summary>
+    /// <param name="others">The files that the caller has pinned.</param>
+    public List<string> NamesWith(IEnumerable<string> others)
+    {
+        var paths = Named(Files).Select(file => file.Path).Concat(others);
+        return [.. paths.Select(KeyOf).Concat(Patterns).Distinct(StringComparer.Ordinal)];
     }
 
     public string DigestOfDirectory(string directory, CancellationToken cancellationToken)

@@ -16,12 +16,14 @@ internal sealed class CheckoutPins(FileChoices choices, Git git)
 
     public IReadOnlyList<Checkout> All => checkouts;
 
+    public IReadOnlyList<string> Warnings => warnings;
+
     /// <summary>Null if no checkout is pinned.</summary>
     public CheckoutReport? Report { get; private set; }
 
     /// <param name="withUntracked">False where other steps write files during the wait.</param>
     /// <param name="ciCommit">The commit that the CI platform names, if any.</param>
-    /// <returns>The lines that tell the user about the checkouts.</returns>
+    /// <returns>The sentences about the checkouts for a workflow's approvers.</returns>
     public List<string> Pin(List<UsedFile> files, bool withUntracked, string? ciCommit, CancellationToken cancellationToken)
     {
         var scripts = files.Where(file => file is { Role: not FileRole.Data, UnpinnedReason: null } && !choices.IsExempt(file.Path));

@@ -122,6 +122,8 @@ internal sealed class RunCommand(Session session)
         {
             var preview = await session.Starters.SendAsync(request, body => api.PreviewAsync(body, claims, cancellationToken));
             session.Print(parsed, ApprovalView.Preview(preview));
+            pinned.AddNotes();
+            session.Terminal.TellNotes();
             return ExitCodes.Ok;
         }
 
@@ -136,7 +138,7 @@ internal sealed class RunCommand(Session session)
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         await using var parent = asking.CancelsOnExit ? ParentProcess.OnEnd(stop.Cancel) : null;
         await using var job = CiFacts.IsInCi(session.Environment) && session.Terminal.HasProcessInput ? new CiJobWatch(stop.Cancel) : null;
-        var (approval, code, refusal) = await asking.AskAsync(request, pinned.NotIn(request.Context!.Value), stop.Token);
+        var (approval, code, refusal) = await asking.AskAsync(request, pinned, stop.Token);
         var run = new ApprovedRun(session, client, approval)
         {
             Audience = parsed.GetValue(audience),

@@ -35,12 +35,12 @@ internal sealed class RunPins
 
     public CheckoutReport? Checkout => automatic.Checkouts.Report;
 
-    /// <summary>Pins the files and the checkout, and says so in the terminal.</summary>
+    /// <summary>Pins the files and the checkout.</summary>
     /// <param name="given">The values of <c>--pin</c>.</param>
     /// <returns>The members for the context. A null value reserves a name.</returns>
     public async Task<JsonObject> PinAsync(string[] given, CommandInput? input, string? ciCommit, CancellationToken cancellationToken)
     {
-        var lines = await session.Terminal.WithProgressAsync(
+        await session.Terminal.WithProgressAsync(
             "Pinning files", () => Task.Run(() => PinAutomatically(ciCommit, cancellationToken), cancellationToken));
         var digests = new JsonArray();
         foreach (var path in given.Distinct(StringComparer.Ordinal))
@@ -54,15 +54,22 @@ internal sealed class RunPins
         Files.Add(automatic.Files);
         Files.AddPatterns(Checkout is { TrackedOnly: false } ? [] : automatic.Patterns);
         await Files.AddAttachedAsync(automatic.Files, input, cancellationToken);
-        foreach (var line in lines.Concat(automatic.ListFiles([.. Sent.Names, .. given])))
-            session.Terminal.Tell(HiddenCharacters.MarkLine(line));
-        if (Checkout is not null)
-            session.Terminal.Tell($"An edit in the checkout during the wait will stop the command. {HowToNarrow}");
         return new JsonObject
         {
             [CommandFiles.Member] = Files.Entries.Count == 0 ? null : Files.Entries,
             ["pinnedFiles"] = digests.Count == 0 ? null : digests,
         };
+    }
+
+    /// <summary>Adds one line about what is pinned to the terminal's notes, followed by any warnings.</summary>
+    public void AddNotes()
+    {
+        var summary = PinSummary.Of(Checkout, automatic.NamesWith([.. Sent.Names, .. choices.Pinned]), Files.ShownNames);
+        // Nobody edits the checkout of a CI job.
+        if (Checkout is not null && !CiFacts.IsInCi(session.Environment))
+            summary += " An edit during the wait stops the command.";
+        foreach (var line in automatic.Checkouts.Warnings.Concat(Files.Notes).Prepend(summary))
+            session.Terminal.Note(HiddenCharacters.MarkLine(line));
     }
 
     /// <summary>The pins that are not in the request, which a resumed run can compare only with a <see cref="PinRecord"/>.</summary>

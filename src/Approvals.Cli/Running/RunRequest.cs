@@ -32,14 +32,14 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
 
     public bool CancelsOnExit { get; init; }
 
-    /// <param name="digests">See <see cref="RunPins.NotIn"/>.</param>
     /// <returns>The exit code is 0 if the request is approved. Otherwise the refusal says why, unless that has been printed.</returns>
     public async Task<(Approval Approval, int Code, string? Refusal)> AskAsync(
-        CreateApproval request, Dictionary<string, string> digests, CancellationToken cancellationToken)
+        CreateApproval request, RunPins pins, CancellationToken cancellationToken)
     {
+        var digests = pins.NotIn(request.Context!.Value);
         var created = await CreateOrResumeAsync(request, cancellationToken);
         if (CiFacts.IsInCi(session.Environment) && !NamesPerson(created))
-            session.Terminal.Tell(RunStarters.NobodyExcluded);
+            session.Terminal.Note(RunStarters.NobodyExcluded);
         if (created.CollectedAt is not null)
             return (created, ExitCodes.Expired, ApprovedRun.AlreadyUsed);
         var record = new PinRecord(session.Environment, created.Id);
@@ -51,6 +51,8 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
         else if (isOpen && record.FindChange(digests, cancellationToken) is { } change)
             return (created, ExitCodes.Expired, change);
 
+        if (isOpen)
+            pins.AddNotes();
         var wait = new DecisionWait(session, client, Limit, CancelsOnExit)
         {
             CancelsOnSignal = true,

@@ -34,7 +34,12 @@ internal static class PlanContext
 
         var plan = await Task.Run(() => Reduce(bytes, name, space), cancellationToken).WaitAsync(cancellationToken);
         if (plan.OmittedAttributes > 0)
-            terminal.Tell(string.Create(CultureInfo.InvariantCulture, $"Omitted {plan.OmittedAttributes:N0} attributes from the plan to fit the 256 KiB request limit. Every changed resource is included."));
+        {
+            var count = plan.OmittedAttributes.ToString("N0", CultureInfo.InvariantCulture);
+            terminal.Note(
+                $"Omitted {count} attributes from the plan to fit the 256 KiB request limit. Every changed resource is included.");
+        }
+
         context[PlanKey] = plan.Json;
         return WithContext();
 

@@ -185,6 +185,7 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
                 run.Report($"approval {approval.Id} is waiting for {approvers}: {client.PageOf(approval.Id)}");
             }
 
+            requests.ReportStarters();
             if (approval.IsWaiting || approval.IsFrozen)
                 approval = await WaitForDecisionAsync(approval, run, needed.Token).ConfigureAwait(false);
             if (approval.Status != ApprovalStatus.Approved)

@@ -13,12 +13,21 @@ internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateAppr
 
     private readonly string? group = GateOrder.GroupOf(request);
 
+    private readonly List<string> notes = [];
+
     private bool mayHaveEarlierRequest = run.Scope?.MayHaveEarlierRequest == true;
 
     private Guid? lastRequest = run.Scope?.LastRequest;
 
     /// <summary>Only the first request that is found can have been decided before this attempt.</summary>
     private bool mayDiscard = run.Scope?.MayBeResumed == true;
+
+    /// <summary>Logs who is excluded from voting. The caller logs the request's link first.</summary>
+    public void ReportStarters()
+    {
+        notes.ForEach(run.Report);
+        notes.Clear();
+    }
 
     /// <summary>Creates or finds the request. It continues while the server does not respond, as the wait for the decision does.</summary>
     public async Task<Approval> CreateAsync(CancellationToken cancellationToken)
@@ -32,7 +41,7 @@ internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateAppr
                 if (await FindRefusalAsync(cancellationToken).ConfigureAwait(false) is { } refused)
                     return refused;
                 var approval = await starters
-                    .CreateAsync(request, next, (body, name) => SendAsync(body, name, cancellationToken), run.Report)
+                    .CreateAsync(request, next, (body, name) => SendAsync(body, name, cancellationToken), notes.Add)
                     .ConfigureAwait(false);
                 // An earlier attempt of this run cancelled the request. That was not a decision, so this attempt asks again.
                 if (WasCancelledByRun(approval))

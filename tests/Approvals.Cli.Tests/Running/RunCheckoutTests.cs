@@ -44,7 +44,7 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
 
         (run.Exit, run.Output).ShouldBe((14, ""), run.Error);
         run.Error.ShouldContain($"Changed since the request was created: {file}.");
-        run.Error.Split("/approvals/")[0].ShouldMatch("will stop the command.* --no-pin . --pin DIRECTORY");
+        run.Error.ShouldMatch("An edit during the wait stops the command[\\s\\S]* --no-pin . --pin DIRECTORY");
         var approval = await scripts.Ann.GetAsync(id);
         (approval["collectedAt"], approval["result"]).ShouldBe((null, null));
     }
@@ -86,11 +86,29 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
         var (run, id) = await scripts.ApproveAfterAsync($"{Shop}echo >> migrations/0001.py; {Ask} -- helm upgrade -f app.yaml", "true");
 
         var commit = (await scripts.RunAsync("git rev-parse HEAD")).Output[..7];
-        run.Error.ShouldContain($"The checkout is pinned. Runs at commit {commit} with 1 uncommitted file.");
+        run.Error.ShouldContain($"Pinned: the checkout at commit {commit} with 1 uncommitted file, plus app.yaml.");
         var shown = (await scripts.RunAsync($"approvals show {id}")).Output;
         shown.ShouldContain($"Runs at commit {commit} with 1 uncommitted file, according to ci. Ignored files and installed programs "
             + "are not checked. Uncommitted: migrations/0001.py. Checked, but not shown: app.yaml.");
         shown.ShouldNotContain("it can contain secrets");
+    }
+
+    [Theory]
+    [InlineData("", "echo hello", @"only the command line\.")]
+    [InlineData(Shop, "./deploy.sh", @"the checkout at commit \w{7}, plus deploy\.sh\. Approvers see \./deploy\.sh\. An edit .*")]
+    public async Task Link_comes_first_and_one_line_says_what_is_pinned(string setup, string command, string pinned)
+    {
+        var (run, id) = await scripts.ApproveAfterAsync($"{setup}{Ask} -- {command}", "true");
+
+        run.Error.ShouldMatch($"^Waiting for group:ops until .*/approvals/{id}\nPinned: {pinned}\nThe request was approved by ann");
+    }
+
+    [Fact]
+    public async Task Refused_request_prints_only_its_error()
+    {
+        var run = await scripts.RunAsync($"{Shop}approvals run --approver ops -- ./deploy.sh");
+
+        run.ShouldBe(new Run(1, "", "invalid-request: --approver 'ops' must be user:NAME, group:NAME, or service:NAME.\n"));
     }
 
     [Fact]
@@ -109,7 +127,7 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
     }
 
     [Theory]
-    [InlineData("chown -R nobody .", "true", 14, "The checkout is pinned.")]
+    [InlineData("chown -R nobody .", "true", 14, "Pinned: the tracked files at commit")]
     [InlineData("chown -R nobody .", "false", 0, "is not pinned, because Git failed")]
     [InlineData("chown -R nobody .", "false", 0, "git config --global --add safe.directory")]
     [InlineData("echo broken > .git/index", "false", 0, "is not pinned, because Git failed")]

@@ -100,7 +100,7 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
         Describe(approval, except: [".env", "*.tf", "*.sh", "*.py", "*.js", "sub/*.sh"]).ShouldBe(files);
         approval["context"]!.ToJsonString().ShouldNotMatch($"{Secret}|[0-9a-f]{{64}}");
         foreach (var shown in files.Split(", ").Where(file => file.StartsWith("shown ", StringComparison.Ordinal)))
-            run.Error.ShouldContain($"Sending {shown["shown ".Length..]} to the approvers.");
+            run.Error.Split(" Approvers see ")[1].Split('\n')[0].ShouldContain(shown["shown ".Length..]);
     }
 
     [Theory]
@@ -206,7 +206,7 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
 
     [Theory]
     [InlineData("", "hidden -", "To show it, add --attach -")]
-    [InlineData("--attach -", "shown -", "Sending standard input")]
+    [InlineData("--attach -", "shown -", "Approvers see standard input.")]
     public async Task Piped_input_is_announced_or_attached_and_reaches_the_command(string option, string files, string message)
     {
         var (run, id) = await scripts.ApproveAfterAsync($"echo 'kind: Pod' | {Ask} {option} -- cat", "true", ("CI", "true"));

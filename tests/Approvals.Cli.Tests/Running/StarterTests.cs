@@ -31,6 +31,8 @@ public sealed class StarterTests(RealService service) : IClassFixture<RealServic
         var log = await RefusesAsync(command, "GitLab", AnnLee);
 
         log.ShouldContain($"Excluded from voting: {AnnLee}. Starters that matched nobody when the request was created: alee.");
+        if (command.Contains("approvals ", StringComparison.Ordinal))
+            log.Split("Excluded from voting")[0].ShouldContain("/approvals/", Case.Sensitive, "the link comes first");
     }
 
     [Theory]

@@ -15,6 +15,8 @@ internal sealed class CommandFiles(Terminal? terminal, FileChoices choices, Pinn
 
     private const string InputName = "standard input";
 
+    private const string HasCredential = "seems to contain a credential, which everyone who can read the request will see.";
+
     private const int LargestShown = 64 * 1024;
 
     /// <summary>A wildcard can name more files than fit into a request.</summary>
@@ -25,6 +27,12 @@ internal sealed class CommandFiles(Terminal? terminal, FileChoices choices, Pinn
 
     /// <summary>The value of the context member.</summary>
     public JsonArray Entries { get; } = [];
+
+    /// <summary>The files whose content approvers see.</summary>
+    public List<string> ShownNames { get; } = [];
+
+    /// <summary>A line for each file that is not pinned or shown as the user may expect.</summary>
+    public List<string> Notes { get; } = [];
 
     /// <summary>The SHA-256 of standard input, if it is a pinned file that approvers do not see.</summary>
     public string? InputDigest { get; private set; }
@@ -69,22 +77,22 @@ internal sealed class CommandFiles(Terminal? terminal, FileChoices choices, Pinn
         var runs = file.Role != FileRole.Data;
         if (file.UnpinnedReason is not null && !runs)
         {
-            Tell($"{file.Path} is not pinned, because {reason}. To pin a file or directory, use --pin.");
+            Notes.Add($"{file.Path} is not pinned, because {reason}. To pin a file or directory, use --pin.");
             return Unshown(file.Path, $"{reason}. It is not pinned, and can change after the approval", runs);
         }
 
         if (file.UnpinnedReason is not null)
         {
-            Tell($"Warning: {file.Path} is not pinned, because {reason}.");
+            Notes.Add($"Warning: {file.Path} is not pinned, because {reason}.");
             return Unshown(file.Path, reason, runs);
         }
 
         if (runs)
-            Tell($"Approvers will not see {file.Path}, because {reason}. To show it, add --attach {file.Path}");
+            Notes.Add($"Approvers will not see {file.Path}, because {reason}. To show it, add --attach {file.Path}");
         // The command may be able to read the file, for example through sudo.
         var isReadable = file.IsDirectory || RegularFile.ReadStart(file.Path, 1) is not null;
         if (!isReadable)
-            Tell($"Warning: {file.Path} cannot be read, so a change to it during the wait goes unnoticed.");
+            Notes.Add($"Warning: {file.Path} cannot be read, so a change to it during the wait goes unnoticed.");
         var isPinned = isReadable && !choices.IsUnpinned(file.Path);
         return Unshown(file.Path, isPinned ? reason : $"{reason}. It can change after the approval", runs);
     }
@@ -114,7 +122,7 @@ internal sealed class CommandFiles(Terminal? terminal, FileChoices choices, Pinn
         if (path == "-" && input?.Path is { } source && RegularFile.ReadStart(source, TextInput.MaxBytes) is { } whole)
             pins.Add(source, whole);
         if (ScriptSecrets.AreIn(TextInput.Decode(bytes, TextInput.NameOf(path))))
-            Tell($"Warning: {TextInput.NameOf(path)} seems to contain a credential, which everyone who can read the request will see.");
+            terminal.Note(HiddenCharacters.MarkLine($"Warning: {TextInput.NameOf(path)} {HasCredential}"));
         return Shown(path, bytes);
     }
 
@@ -134,7 +142,7 @@ internal sealed class CommandFiles(Terminal? terminal, FileChoices choices, Pinn
         InputDigest = digest;
         var file = input.Path is null ? "a file" : $"the file {input.Path}";
         var source = input.IsFile ? file : "a pipe";
-        Tell($"The command reads input from {source}, which approvers will not see. To show it, add --attach -");
+        Notes.Add($"The command reads input from {source}, which approvers will not see. To show it, add --attach -");
         Entries.AddNode(Unshown("-", $"the command reads it from {source}", runs: true));
     }
 
@@ -157,7 +165,7 @@ internal sealed class CommandFiles(Terminal? terminal, FileChoices choices, Pinn
 
     private JsonObject Shown(string path, string content)
     {
-        Tell($"Sending {(path == "-" ? InputName : path)} to the approvers.");
+        ShownNames.Add(path == "-" ? InputName : path);
         return new JsonObject { ["name"] = path, ["content"] = content };
     }
 
@@ -168,6 +176,4 @@ internal sealed class CommandFiles(Terminal? terminal, FileChoices choices, Pinn
             entry["runs"] = true;
         return entry;
     }
-
-    private void Tell(string line) => terminal?.Tell(HiddenCharacters.MarkLine(line));
 }

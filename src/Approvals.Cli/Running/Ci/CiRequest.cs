@@ -29,7 +29,7 @@ internal sealed class CiRequest(ServiceApi api, RunStarters starters, Terminal t
         var nested = plain with { Context = Merge(new JsonObject { ["ci"] = added }, context) };
         if (await PreviewAsync(nested, cancellationToken) != without)
             return request;
-        terminal.Tell("The policy reads the commit, ref or repository, so they are sent under 'ci'. To route on them, use --context.");
+        terminal.Note("The policy reads the commit, ref or repository, so they are sent under 'ci'. To route on them, use --context.");
         return nested;
     }
 

@@ -24,7 +24,7 @@ internal static class RunnerChange
             return request;
         if (pins.FindLocalPin(request.Context!.Value) is { } local)
         {
-            terminal.Tell(HiddenCharacters.MarkLine(
+            terminal.Note(HiddenCharacters.MarkLine(
                 $"Other runners cannot resume this request, because {local} is not in the commit. To allow that, name it with --pin."));
             return request;
         }
