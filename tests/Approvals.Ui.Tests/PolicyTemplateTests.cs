@@ -4,7 +4,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Approvals.Ui.Tests;
 
-/// <summary>The templates in the editor at 1280 × 720, on a server that does not know their groups and therefore warns.</summary>
+/// <summary>The templates in the editor at 1280 × 720, on a server that does not know their groups.</summary>
 public sealed class PolicyTemplateTests(SqliteTestSite site) : IClassFixture<SqliteTestSite>
 {
     private static readonly LocatorAssertionsToHaveTextOptions AsShown = new() { UseInnerText = true };

@@ -73,12 +73,16 @@ public sealed class NameCheck(IMembershipReader membership, NameSuggestions sugg
             return null;
         if (text.Kind == PickerKind.Person && await suggestions.WithFullNameAsync(text.Names[index], cancellationToken) is [var account])
             return new NameWarning(index, $"{text.Names[index]} is a full name.", account.Name);
+        if (text.Kind == PickerKind.Principals && name == ExampleGroup.Name)
+            return new NameWarning(index, ExampleGroup.Note, null) { NextStep = ExampleGroup.NextStep };
         var similar = offersSimilar ? await SimilarAsync(caller, text, name, cancellationToken) : null;
+        if (text.CreatesGroups)
+            return new NameWarning(index, $"{name.Name} is a new group.", similar) { NextStep = "It's created when you submit this form." };
         return new NameWarning(index, $"{name.Name} isn't a known {(name.IsUser ? "user" : "group")}.", similar);
     }
 
     /// <summary>Only operators and auditors learn which groups exist. Other callers know their own.</summary>
-    private async Task<bool> IsKnownAsync(Caller caller, Principal name, CancellationToken cancellationToken) =>
+    public async Task<bool> IsKnownAsync(Caller caller, Principal name, CancellationToken cancellationToken) =>
         name.IsUser || caller.ReadsEverything ? await membership.IsKnownAsync(name, cancellationToken) : caller.Groups.Contains(name);
 
     /// <summary>The known group that has the same name as a user who was typed without <c>user:</c>; otherwise null.</summary>

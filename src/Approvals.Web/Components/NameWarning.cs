@@ -7,5 +7,11 @@ namespace Approvals.Web.Components;
 /// <param name="Similar">The known name that the user probably meant, or null.</param>
 public sealed record NameWarning(int Index, string Problem, Principal? Similar)
 {
-    public string RemedyIn(PickerText text) => Similar is null ? "Check the spelling." : $"Did you mean {text.TextOf(Similar)}?";
+    /// <summary>Replaces the remedy if the name is expected to be unknown. The text is then a note instead of a warning.</summary>
+    public string? NextStep { get; init; }
+
+    public bool IsNote => NextStep is not null;
+
+    public string RemedyIn(PickerText text) =>
+        Similar is null ? NextStep ?? "Check the spelling." : $"Did you mean {text.TextOf(Similar)}?";
 }

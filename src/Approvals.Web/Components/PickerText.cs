@@ -11,6 +11,9 @@ public sealed record PickerText(PickerKind Kind, IReadOnlyList<string> Names)
     /// <summary>The index of the name at the caret, which may be empty. Null if the user is not typing.</summary>
     public int? Current { get; private init; }
 
+    /// <summary>True if saving the form creates each group that does not exist.</summary>
+    public bool CreatesGroups { get; init; }
+
     public static PickerText Read(PickerKind kind, string text, int? caret = null)
     {
         if (caret is not { } at)
@@ -32,10 +35,13 @@ public sealed record PickerText(PickerKind Kind, IReadOnlyList<string> Names)
     }
 
     /// <summary>The whole text of the field after one name has been replaced.</summary>
-    public string With(int index, Principal chosen)
+    public string With(int index, Principal chosen) => Join(Names.Select((name, at) => at == index ? TextOf(chosen) : name));
+
+    /// <summary>Writes names as the text of this field.</summary>
+    public string Join(IEnumerable<string> names)
     {
-        var names = Names.Select((name, at) => at == index ? TextOf(chosen) : name).Where(name => name.Length > 0);
-        return Kind == PickerKind.Groups ? GroupsField.Join(names) : PrincipalLines.Text(names);
+        var filled = names.Where(name => name.Length > 0);
+        return Kind == PickerKind.Groups ? GroupsField.Join(filled) : PrincipalLines.Text(filled);
     }
 
     /// <summary>How a principal is written in this field.</summary>

@@ -56,6 +56,11 @@ export class Chips {
     return this.isList ? this.#join([...this.#names, this.entry.value]) : this.entry.value;
   }
 
+  /** The name at the end of the text. */
+  get last() {
+    return this.#split(this.typed).at(-1);
+  }
+
   /** Takes the field's place, again after each change to the page. Returns true if something else has changed the text. */
   attach() {
     const { field, entry } = this;
@@ -80,8 +85,7 @@ export class Chips {
   /** Copies the entry to the field. In a field for one name, typing replaces the chip. */
   type() {
     if (!this.isList) this.#names = [];
-    this.#text = this.field.value = this.#join([...this.#names, this.entry.value].filter(Boolean));
-    this.#render();
+    this.#write();
   }
 
   /** Replaces the whole text, and turns all of it into chips. */
@@ -92,6 +96,15 @@ export class Chips {
     const added = this.#names.filter((name) => !before.includes(name)).map((name) => `Added ${name}.`);
     const removed = before.filter((name) => !this.#names.includes(name)).map((name) => `Removed ${name}.`);
     this.#status.textContent = [...removed, ...added].join(" ");
+  }
+
+  /** Replaces one chip, and keeps what the user has typed after it. Returns false if the chip is gone. */
+  replace(name, chosen) {
+    if (!this.#names.includes(name)) return false;
+    this.#names = [...new Set(this.#names.map((each) => (each === name ? chosen : each)))];
+    this.#write();
+    this.#status.textContent = `Added ${chosen}.`;
+    return true;
   }
 
   /** The whole text without one chip. */
@@ -113,6 +126,11 @@ export class Chips {
 
   #join(names) {
     return names.join(lists[this.kind]?.separator ?? "");
+  }
+
+  #write() {
+    this.#text = this.field.value = this.#join([...this.#names, this.entry.value].filter(Boolean));
+    this.#render();
   }
 
   #read() {

@@ -8,12 +8,19 @@ const parser = new DOMParser();
 const pickers = new WeakMap();
 const typingIn = (node) => node?.matches?.(".picker-box > input") && pickers.get(node);
 const activeOf = (picker) => picker.options.querySelector("[aria-selected=true]");
+const hasText = (picker) => picker.entry.value.trim() !== "";
 
 /** The pending timer and request of each picker. */
 const pending = new WeakMap();
 
 /** The latest warnings of each picker, and the text that they are about. */
 const checked = new WeakMap();
+
+/** The pickers whose options are those for the text in their entry. */
+const upToDate = new WeakSet();
+
+/** For each form, the lookups that Enter has started and that are unfinished, and the submission that waits for them. */
+const lookups = new WeakMap();
 
 /** Resolves when no button is pressed. A warning moves the elements below it, which would make a click miss its target. */
 let released = Promise.resolve();
@@ -44,19 +51,25 @@ function schedule(picker, { delay = 0, opens = true } = {}) {
   pending.set(picker, { request, timer: setTimeout(() => update(picker, opens, request.signal).catch(() => {}), delay) });
 }
 
+async function load({ kind, field }, text, caret, signal) {
+  const query = new URLSearchParams({ kind, text });
+  if (caret !== undefined) query.set("caret", caret);
+  if ("createsGroups" in field.parentElement.dataset) query.set("createsGroups", true);
+  const response = await fetch(`${at("/suggestions")}?${query}`, { headers: { "X-Fragment": "1" }, signal });
+  return response.ok ? parser.parseFromString(await response.text(), "text/html") : null;
+}
+
 async function update(picker, opens, signal) {
   const text = opens ? picker.typed : picker.field.value;
-  const query = new URLSearchParams({ kind: picker.kind, text });
-  if (opens) query.set("caret", picker.caret);
-  const response = await fetch(`${at("/suggestions")}?${query}`, { headers: { "X-Fragment": "1" }, signal });
-  if (!response.ok) return;
-  const fresh = parser.parseFromString(await response.text(), "text/html");
+  const fresh = await load(picker, text, opens ? picker.caret : undefined, signal);
+  if (!fresh) return;
   await released;
   if (signal.aborted || !picker.box.isConnected) return;
   if (text || !picker.field.value) checked.set(picker, { text: picker.field.value, warnings: fresh.querySelector("[data-warnings]") });
   showWarnings(picker);
   picker.label([...fresh.querySelector("[data-chips]").children]);
   show(picker, picker.entry === document.activeElement ? [...fresh.querySelector("[data-options]").children] : []);
+  if (opens) upToDate.add(picker);
 }
 
 /** Also restores the warnings after a live update, because the server has not seen the unsent text. */
@@ -73,6 +86,7 @@ function show(picker, options) {
   const list = picker.options;
   for (const [index, option] of options.entries()) option.id = `${list.id}-${index}`;
   list.replaceChildren(...options);
+  list.classList.toggle("completes", hasText(picker));
   list.togglePopover(options.length > 0);
   picker.entry.removeAttribute("aria-activedescendant");
   picker.entry.setAttribute("aria-expanded", options.length > 0);
@@ -110,13 +124,53 @@ function change(picker, text) {
   picker.set(text);
   picker.entry.focus();
   close(picker);
-  picker.field.dispatchEvent(new Event("change", { bubbles: true }));
+  notify(picker);
 }
 
-/** A comma is part of a quoted or distinguished name. In a field for one name, Enter submits the form. */
-function completesName({ isList, entry }, key) {
-  if (!isList || !entry.value) return false;
-  return key === "Enter" || (key === "," && !/["=]/.test(entry.value) && entry.selectionStart === entry.value.length);
+const notify = (picker) => picker.field.dispatchEvent(new Event("change", { bubbles: true }));
+
+/** Does what Enter does in a text field. */
+function submit(form) {
+  const button = [...form.elements].find(({ type }) => type === "submit");
+  if (button) button.click();
+  else form.requestSubmit();
+}
+
+/** Handles an Enter that arrives before the suggestions. The text becomes a chip immediately, so that the user can keep typing. */
+async function completeLater(picker) {
+  const { typed, last, field } = picker;
+  const { form } = field;
+  const waiting = lookups.get(form) ?? { count: 0 };
+  lookups.set(form, waiting);
+  waiting.count++;
+  change(picker, typed);
+  cancel(picker);
+  // Without an answer, the text stays as typed.
+  const fresh = await load(picker, typed, typed.length, AbortSignal.timeout(10_000)).catch(() => null);
+  const choice = fresh?.querySelector("[data-choice]")?.dataset.choice;
+  if (choice && picker.replace(last, choice)) notify(picker);
+  else if (fresh && !picker.isList && field.value === last) waiting.submit ??= () => submit(form);
+  schedule(picker, { opens: hasText(picker) });
+  if (--waiting.count > 0) return;
+  lookups.delete(form);
+  if (form.isConnected) waiting.submit?.();
+}
+
+/** Enter takes the selected option, or else the first. Returns false to submit the form, if a single name needs no completion. */
+function complete(picker) {
+  const first = picker.options.firstElementChild;
+  if (activeOf(picker)) change(picker, activeOf(picker).dataset.value);
+  else if (!hasText(picker)) return false;
+  else if (!upToDate.has(picker)) completeLater(picker);
+  else if (first) change(picker, first.dataset.value);
+  else if (picker.isList) change(picker, picker.typed);
+  else return false;
+  return true;
+}
+
+/** Whether a comma ends the name. It can also be part of a quoted or distinguished name. */
+function endsName({ isList, entry }) {
+  return isList && entry.value !== "" && !/["=]/.test(entry.value) && entry.selectionStart === entry.value.length;
 }
 
 /** Returns false if the key keeps its usual meaning. */
@@ -124,8 +178,8 @@ function press(picker, { key, repeat }) {
   const isOpen = Boolean(picker.options.firstElementChild);
   if (isOpen && (key === "ArrowDown" || key === "ArrowUp")) move(picker, key === "ArrowDown" ? 1 : -1);
   else if (isOpen && key === "Escape") close(picker);
-  else if (key === "Enter" && activeOf(picker)) change(picker, activeOf(picker).dataset.value);
-  else if (completesName(picker, key)) change(picker, picker.typed);
+  else if (key === "Enter") return complete(picker);
+  else if (key === "," && endsName(picker)) change(picker, picker.typed);
   else if (key === "Backspace" && !repeat && !picker.entry.value && picker.field.value) change(picker, picker.without(-1));
   else if (key === "ArrowDown") schedule(picker);
   else return false;
@@ -152,6 +206,7 @@ listen("input", ({ target }) => {
   const picker = typingIn(target);
   if (!picker) return;
   picker.type();
+  upToDate.delete(picker);
   activeOf(picker)?.setAttribute("aria-selected", "false");
   target.removeAttribute("aria-activedescendant");
   schedule(picker, { delay: 150 });
@@ -170,7 +225,15 @@ listen("paste", (event) => {
   change(picker, `${picker.typed}\n${text}`);
 });
 listen("focusout", ({ target }) => typingIn(target) && leave(typingIn(target)));
-listen("submit", ({ target }) => {
+listen("submit", (event) => {
+  const { target } = event;
+  const waiting = lookups.get(target);
+  if (waiting) {
+    event.stopImmediatePropagation();
+    event.preventDefault();
+    waiting.submit = () => target.requestSubmit(event.submitter?.isConnected ? event.submitter : null);
+    return;
+  }
   for (const picker of [...target.elements].map(typingIn).filter(Boolean)) {
     if (picker.entry.value) picker.set(picker.typed);
     close(picker);

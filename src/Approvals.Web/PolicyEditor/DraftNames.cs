@@ -22,17 +22,24 @@ internal sealed class DraftNames(NameCheck check)
     }
 
     /// <summary>The review repeats the warnings of the fields, because the JSON view and later escalation levels have no picker.</summary>
-    public async Task<IEnumerable<PolicyWarning>> WarningsAsync(NamedPolicy draft, Caller caller, CancellationToken cancellationToken)
+    /// <param name="hasShortage">True if another warning reports missing approvers, which makes a note about them redundant.</param>
+    public async Task<IEnumerable<PolicyWarning>> WarningsAsync(
+        NamedPolicy draft, bool hasShortage, Caller caller, CancellationToken cancellationToken)
     {
         var names = draft.Terms().Listed().Select(name => name.Text).Concat(draft.Document.Requesters?.OfType<string>() ?? []);
         var text = new PickerText(PickerKind.Principals, [.. names.Distinct(StringComparer.Ordinal)]);
         var warnings = await check.WarningsAsync(caller, text, cancellationToken);
-        return warnings.Select(warning => new PolicyWarning(draft.Name, warning.Problem, warning.RemedyIn(text))
+        var needed = warnings.Where(warning => !(warning.IsNote && hasShortage));
+        return needed.Select(warning => new PolicyWarning(draft.Name, warning.Problem, warning.RemedyIn(text))
         {
             Code = PolicyWarningCodes.UnknownName,
             Path = "",
         });
     }
+
+    /// <summary>True if the draft names the group of a template, and that group does not exist.</summary>
+    public async Task<bool> HasExampleGroupAsync(NamedPolicy draft, Caller caller, CancellationToken cancellationToken) =>
+        draft.Terms().Listed().Contains(ExampleGroup.Name) && !await check.IsKnownAsync(caller, ExampleGroup.Name, cancellationToken);
 
     private async Task<StageFields> QualifyStageAsync(StageFields stage, Caller caller, CancellationToken cancellationToken)
     {

@@ -8,9 +8,23 @@ public sealed record DraftNotes(IReadOnlyList<PolicyWarning> Warnings, IReadOnly
 {
     public static DraftNotes None { get; } = new([], []);
 
+    /// <inheritdoc cref="EditorModel.HasExampleGroup"/>
+    public bool HasExampleGroup { get; init; }
+
     /// <summary>A review lists every warning above its Save button, so the form does not repeat them.</summary>
-    public static DraftNotes Of(EditorModel model) =>
-        new(model.Review is null ? model.Warnings : [], [.. model.InvalidPaths.Append(model.EditedPath).OfType<string>()]);
+    public static DraftNotes Of(EditorModel model)
+    {
+        List<string> open = [.. model.InvalidPaths.Append(model.EditedPath).OfType<string>()];
+        if (model.Review is not null)
+            return new([], open);
+        if (!model.HasExampleGroup)
+            return new(model.Warnings, open);
+        // The template caused the shortage, so the form shows the next step, and leaves the warning to the review.
+        return new([.. model.Warnings.Where(warning => warning.Code != PolicyWarningCodes.TooFewApprovers)], open)
+        {
+            HasExampleGroup = true,
+        };
+    }
 
     public IEnumerable<PolicyWarning> WarningsIn(params string[] parts) => Warnings.Where(warning => IsIn(warning.Path, parts));
 

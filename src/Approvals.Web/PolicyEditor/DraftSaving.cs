@@ -77,11 +77,13 @@ internal sealed class DraftSaving(
     private async Task<PolicyReview> ReviewAsync(HttpContext context, NamedPolicy draft)
     {
         var aborted = context.RequestAborted;
-        var warnings = (await names.WarningsAsync(draft, context.Person(), aborted)).Concat(await changes.WarningsAsync(draft, aborted));
+        var warnings = await changes.WarningsAsync(draft, aborted);
+        var hasShortage = warnings.Any(warning => warning.Code == PolicyWarningCodes.TooFewApprovers);
+        var doubts = await names.WarningsAsync(draft, hasShortage, context.Person(), aborted);
         var summary = await Part.TryAsync(ReplaySummary.RunAsync(replay, draft, context.Person(), aborted));
         var current = await policies.CurrentAsync();
         var overlaps = await choices.WarningsAsync(current, draft, aborted);
         var unbound = UnboundRequesters.After(current, [draft]);
-        return new PolicyReview(draft, [.. overlaps, .. warnings], summary) { Unbound = unbound };
+        return new PolicyReview(draft, [.. overlaps, .. doubts, .. warnings], summary) { Unbound = unbound };
     }
 }

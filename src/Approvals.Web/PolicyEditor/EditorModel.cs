@@ -24,6 +24,9 @@ public sealed record EditorModel(string Name, int Version, string Json, PolicyFi
     /// <summary>The warnings that the form shows beside its stages and fields.</summary>
     public IReadOnlyList<PolicyWarning> Warnings { get; init; } = [];
 
+    /// <summary>True if a new policy names the group of a template, and that group does not exist.</summary>
+    public bool HasExampleGroup { get; init; }
+
     public TrialFields Sample { get; init; } = TrialFields.Empty;
 
     /// <summary>The ID of the past request that is selected for Try it.</summary>

@@ -8,7 +8,7 @@ using Approvals.Web.Rendering;
 namespace Approvals.Web.PolicyEditor;
 
 /// <summary>Renders the editor with the errors and warnings of its draft.</summary>
-internal sealed class EditorView(PolicyChanges changes, DraftTrials trials, RequestDefaults defaults, TimeProvider time)
+internal sealed class EditorView(PolicyChanges changes, DraftNames names, DraftTrials trials, RequestDefaults defaults, TimeProvider time)
 {
     /// <summary>A failed read only omits the warnings or the past requests, so that the operator keeps the draft.</summary>
     public async Task<IResult> RenderAsync(HttpContext context, EditorModel model, int status = StatusCodes.Status200OK)
@@ -18,12 +18,16 @@ internal sealed class EditorView(PolicyChanges changes, DraftTrials trials, Requ
         var warnings = draft is null || model.Fields is null
             ? null
             : await Part.TryAsync(changes.WarningsAsync(draft, context.RequestAborted));
+        var hasExampleGroup = draft is null || model.Version > 0
+            ? null
+            : await Part.TryAsync(names.HasExampleGroupAsync(draft, context.Person(), context.RequestAborted));
         var past = model.Current is null
             ? null
             : await Part.TryAsync(trials.PastRequestsAsync(model.Name, context.Person(), context.RequestAborted));
         model = model with
         {
             Warnings = warnings?.Value ?? [],
+            HasExampleGroup = hasExampleGroup?.Value == true,
             InvalidPaths = draft is null && document is not null ? [.. PolicyValidator.Validate(document, defaults).Errors.Keys] : [],
             Examples = document?.Examples ?? [],
             ExampleFailures = draft is null ? null : ExampleRunner.Failures(draft.Document, defaults),

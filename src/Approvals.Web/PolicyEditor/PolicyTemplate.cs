@@ -2,6 +2,7 @@ using Approvals.Domain.Conditions;
 using Approvals.Domain.Json;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Requests;
+using Approvals.Web.Components;
 
 namespace Approvals.Web.PolicyEditor;
 
@@ -31,7 +32,6 @@ public sealed record PolicyTemplate(string Key, string Label, string Name, Polic
         new("data-fix", "Data fix", "data-fix", new PolicyDocument
         {
             Description = "Change production data.",
-            Approvers = ["group:dba"],
             RequireInitiator = true,
             RequireComment = true,
             TimeoutMs = TimeoutSpec.After(Day),
@@ -44,8 +44,8 @@ public sealed record PolicyTemplate(string Key, string Label, string Name, Polic
             Everyone = true,
             Stages =
             [
-                new StageSpec("Manager", [new RuleSpec([RuleFields.Manager], null) { Fallback = ["group:finance"] }]),
-                new StageSpec("Finance", [new RuleSpec(["group:finance"], null)])
+                new StageSpec("Manager", [new RuleSpec([RuleFields.Manager], null) { Fallback = [ExampleGroup.Name.Text] }]),
+                new StageSpec("Finance", [new RuleSpec([ExampleGroup.Name.Text], null)])
                 {
                     When = new Condition { Path = "/amount", Op = "gt", Value = new RawJson("1000") },
                     Mandatory = true,
