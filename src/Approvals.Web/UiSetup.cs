@@ -49,6 +49,7 @@ public static class UiSetup
         services.AddSingleton<ReviewReader>();
         services.AddSingleton<DeskReader>();
         services.AddSingleton<PeopleReader>();
+        services.AddSingleton<PersonReader>();
         services.AddSingleton<RecentLinks>();
         services.AddSingleton<PolicyChanges>();
         services.AddSingleton<RequesterKeys>();
@@ -109,7 +110,7 @@ public static class UiSetup
         pages.MapFreezePages();
         pages.MapPersonalDataPages();
         pages.MapAccountPages();
-        pages.MapLoginPages();
+        pages.MapPersonPages();
         pages.MapChangePassword();
         pages.MapPasskeyPages();
         pages.MapDevicePages();

@@ -27,7 +27,7 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
         "/audit", "/audit?subject=policy:none&actor=x", "/audit/evidence",
         "/policies", $"/policies/{TeamSite.Policy}", $"/policies/{TeamSite.Policy}/edit", "/new-policy", "/freezes", "/freezes/new",
         "/people", "/people" + User, "/people/invite", "/people/account" + User, "/people/data" + User,
-        "/people/reset" + User, "/people/deactivate" + User, "/people/logins" + User,
+        "/people/reset" + User, "/people/deactivate" + User, "/people/edit?login=octocat",
         "/groups", "/groups/members?group=security", "/keys", "/keys/new", "/agents", "/deliveries", "/deliveries?status=sent",
         "/cluster", "/settings",
         "/nowhere", "/docs/guide", "/docs/guide/admin-guide", "/docs/guide?q=vote%20stage", "/docs/errors",

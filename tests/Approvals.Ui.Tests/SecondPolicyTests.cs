@@ -88,17 +88,10 @@ public sealed class SecondPolicyTests(SqliteTestSite site) : IAsyncLifetime, IDi
     {
         await admin.GotoAsync(server.Url + "/people/invite");
         await admin.Locator("#invite-groups-entry").FillAsync(group);
+        await admin.Locator("#invite-manager-entry").FillAsync(manager ?? "");
         await admin.Locator("#invite-name").FillAsync(address);
         await ClickAsync(admin, "Create invitation link");
         var link = await admin.Locator("#new-link").InnerTextAsync();
-        if (manager is not null)
-        {
-            await admin.GetByText("More options").ClickAsync();
-            await admin.Locator("#account-manager-entry").FillAsync(manager);
-            await admin.GetByLabel("Full name").FocusAsync();
-            await PostAsync(admin, "Save");
-        }
-
         var page = await OpenBrowserAsync(link);
         await CreateAccountAsync(page);
         return page;

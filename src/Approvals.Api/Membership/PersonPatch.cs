@@ -46,7 +46,7 @@ public sealed record PersonPatch : IRequestBody
         errors.Add("logins", $"A person can have at most {MaxLogins} logins.", when: Logins?.Count > MaxLogins);
         foreach (var (index, login) in (Logins ?? []).Take(MaxLogins).Index())
         {
-            if (Parse(login) is null)
+            if (ParseLogin(login) is null)
                 errors.Add($"logins[{index}]", Principal.DescribeError("user:" + login, "Enter one login, such as annlee-acme."));
         }
     }
@@ -54,7 +54,7 @@ public sealed record PersonPatch : IRequestBody
     /// <summary>Call this only after <see cref="Check"/> has found no errors.</summary>
     /// <returns>Null if the logins stay as they are.</returns>
     public ProtectedCall.SetLogins? ToLoginChange(Principal person) =>
-        Logins is null ? null : new(person, [.. Logins.Select(login => Parse(login)!).Distinct()]);
+        Logins is null ? null : new(person, [.. Logins.Select(login => ParseLogin(login)!).Distinct()]);
 
     /// <summary>Call this only after <see cref="Check"/> has found no errors.</summary>
     public LocalAccount ApplyTo(LocalAccount account)
@@ -72,6 +72,6 @@ public sealed record PersonPatch : IRequestBody
     }
 
     /// <summary>Platforms show a login as <c>@name</c>, but report it without the sign. A comma would join two logins.</summary>
-    private static Principal? Parse(string? login) =>
+    public static Principal? ParseLogin(string? login) =>
         login is null || login.Contains(',', StringComparison.Ordinal) ? null : UserNames.Parse(login.TrimStart('@'));
 }

@@ -10,7 +10,7 @@ public sealed class EmailInvitations(Invitations invitations, IAccountMailer mai
     public bool IsRequired => invitations.IsEmailRequired;
 
     /// <summary>Invites a new user, or resets an existing local account.</summary>
-    /// <returns>Null if the name belongs to an SSO or SCIM user.</returns>
+    /// <returns>Null if the name belongs to an SSO or SCIM user, or if another person has one of the logins.</returns>
     /// <exception cref="AccountMailException">The email was not sent, and the link was revoked.</exception>
     public async Task<Invitation?> InviteAsync(InvitationSpec spec, Caller caller, CancellationToken cancellationToken)
     {

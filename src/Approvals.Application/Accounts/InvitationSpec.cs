@@ -11,4 +11,10 @@ public sealed record InvitationSpec(Principal Name, Roles? Roles, IReadOnlyList<
 
     /// <summary>The full name, which applies immediately. Null keeps the full name of an existing account.</summary>
     public string? DisplayName { get; init; }
+
+    /// <summary>The manager, who applies immediately. Null keeps the manager of an existing account.</summary>
+    public Principal? Manager { get; init; }
+
+    /// <summary>All of the user's logins, which apply immediately. Null keeps the logins of an existing account.</summary>
+    public IReadOnlyList<Principal>? Logins { get; init; }
 }

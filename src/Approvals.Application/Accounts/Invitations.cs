@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Approvals.Application.Access;
 using Approvals.Application.AdminLog;
 using Approvals.Application.Cluster;
 using Approvals.Application.Keys;
@@ -10,8 +11,10 @@ namespace Approvals.Application.Accounts;
 
 /// <summary>Issues and accepts the one-time links with which users of local accounts set their passwords.</summary>
 /// <param name="mailer">Null in a server command, which sends no email.</param>
+/// <param name="cache">Null in a server command, which serves no requests.</param>
 public sealed class Invitations(
-    IInvitationStore store, IOlderVersions olderVersions, IProtectedCalls calls, ILogger<Invitations> log, IAccountMailer? mailer = null)
+    IInvitationStore store, IOlderVersions olderVersions, IProtectedCalls calls, ILogger<Invitations> log, IAccountMailer? mailer = null,
+    AccessCache? cache = null)
 {
     public const string PathPrefix = "/invite/";
 
@@ -35,12 +38,16 @@ public sealed class Invitations(
 
     /// <summary>Invites a new user, or resets an existing local account. Nothing changes for the account until the link is used.</summary>
     /// <param name="isEmailed">True only if no operator will see the link.</param>
-    /// <returns>Null if the name belongs to an SSO or SCIM user.</returns>
-    /// <exception cref="OlderVersionException">A node is running that does not know local accounts.</exception>
+    /// <returns>Null if the name belongs to an SSO or SCIM user, or if another person has one of the logins.</returns>
+    /// <exception cref="OlderVersionException">A node is running that does not know local accounts or logins.</exception>
     public Task<IssuedInvitation?> IssueAsync(InvitationSpec spec, Caller caller, bool isEmailed, CancellationToken cancellationToken) =>
         calls.RunAsync(
             caller,
-            new ProtectedCall.Invite(spec.Name, spec.Roles, spec.Groups, spec.DisplayName, isEmailed),
+            new ProtectedCall.Invite(spec.Name, spec.Roles, spec.Groups, spec.DisplayName, isEmailed)
+            {
+                Manager = spec.Manager,
+                Logins = spec.Logins,
+            },
             call => IssueAsync(spec, call, isEmailed, cancellationToken),
             cancellationToken);
 
@@ -54,10 +61,13 @@ public sealed class Invitations(
     {
         var issuedBy = call.Actor;
         await olderVersions.RequireAsync(RequiredSchema.OfInvitation(), cancellationToken);
+        await olderVersions.RequireAsync(RequiredSchema.OfLogins(spec.Logins), cancellationToken);
         var token = NewToken();
         var link = new NewLink(DigestOf(token), issuedBy, Lifetime, isEmailed);
         if (await store.AddAsync(link, spec, call, cancellationToken) is not { } invitation)
             return null;
+        if (spec.Logins is not null && cache is not null)
+            await cache.CommittedAsync();
         log.LogInformation("{Operator} issued {Kind:l} link for {User}", issuedBy.Text, invitation.IsReset ? "a reset" : "an invitation", spec.Name.Text);
         return new IssuedInvitation(PathPrefix + token, invitation);
     }

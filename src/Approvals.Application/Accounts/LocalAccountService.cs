@@ -18,9 +18,11 @@ public sealed class LocalAccountService(
         "Someone else changed this account after you opened the page. Review the current values and save again.";
 
     /// <param name="edited">The new values, with the version that the operator saw.</param>
+    /// <param name="logins">Null keeps the logins.</param>
     /// <returns>Why nothing was changed, or null on success.</returns>
-    public Task<string?> EditAsync(LocalAccount current, LocalAccount edited, Caller caller, CancellationToken cancellationToken) =>
-        EditAsync(DifferenceOf(current, edited), edited.Version, caller, cancellationToken);
+    public Task<string?> EditAsync(
+        LocalAccount current, LocalAccount edited, IReadOnlyList<Principal>? logins, Caller caller, CancellationToken cancellationToken) =>
+        EditAsync(DifferenceOf(current, edited) with { Logins = logins }, edited.Version, caller, cancellationToken);
 
     /// <summary>Edits the newest version of the account. After a concurrent change, it starts again.</summary>
     /// <param name="logins">Null keeps the logins.</param>
@@ -46,13 +48,13 @@ public sealed class LocalAccountService(
     {
         if (caller.Is(edit.Name) && edit.Roles?.HasFlag(Roles.Operator) == false)
             return "You can't remove your own operator role. Ask another operator.";
-        if (edit.Manager is { } manager && await FindManagerErrorAsync(edit.Name, manager, cancellationToken) is { } error)
+        if (await FindManagerErrorAsync(edit.Name, edit.Manager, cancellationToken) is { } error)
             return error;
-        if (await FindLoginErrorAsync(edit, cancellationToken) is { } taken)
+        if (await FindLoginErrorAsync(edit.Name, edit.Logins, cancellationToken) is { } taken)
             return taken;
         await olderVersions.RequireAsync(RequiredSchema.OfLogins(edit.Logins), cancellationToken);
         if (!await calls.RunAsync(caller, edit, call => store.EditAsync(edit, version, call, cancellationToken), cancellationToken))
-            return await FindLoginErrorAsync(edit, cancellationToken) ?? (version is null ? Gone : Outdated);
+            return await FindLoginErrorAsync(edit.Name, edit.Logins, cancellationToken) ?? (version is null ? Gone : Outdated);
 
         await cache.CommittedAsync();
         log.LogInformation("{Operator} changed the account of {User}", caller.Name.Text, edit.Name.Text);
@@ -79,6 +81,29 @@ public sealed class LocalAccountService(
         return true;
     }
 
+    /// <param name="user">A person, or a name that is about to be invited.</param>
+    /// <param name="logins">Null if the logins stay as they are.</param>
+    /// <returns>Null unless another person has one of the logins.</returns>
+    public async Task<string?> FindLoginErrorAsync(Principal user, IReadOnlyList<Principal>? logins, CancellationToken cancellationToken)
+    {
+        if (logins is null)
+            return null;
+        var taken = await loginStore.CheckAsync(user, logins, cancellationToken) as LoginRefusal.Taken;
+        return taken?.Message;
+    }
+
+    /// <param name="manager">Null if the user gets no new manager.</param>
+    /// <returns>Why the user cannot have this manager, or null.</returns>
+    public async Task<string?> FindManagerErrorAsync(Principal user, Principal? manager, CancellationToken cancellationToken)
+    {
+        if (manager is null)
+            return null;
+        var found = (await members.FindAsync([manager], cancellationToken)).GetValueOrDefault(manager);
+        if (manager == user || found?.Names.Contains(user) == true)
+            return "People can't be their own manager. Choose someone else.";
+        return found?.Person is null ? $"{manager.Name} isn't an active user. Choose another manager, or invite them first." : null;
+    }
+
     private static ProtectedCall.EditAccount DifferenceOf(LocalAccount current, LocalAccount edited) => new(current.Name)
     {
         DisplayName = edited.DisplayName == current.DisplayName ? null : edited.DisplayName ?? "",
@@ -88,15 +113,4 @@ public sealed class LocalAccountService(
         Joins = [.. edited.Groups.Except(current.Groups)],
         Leaves = [.. current.Groups.Except(edited.Groups)],
     };
-
-    private async Task<string?> FindLoginErrorAsync(ProtectedCall.EditAccount edit, CancellationToken cancellationToken) =>
-        edit.Logins is null ? null : (await loginStore.CheckAsync(edit.Name, edit.Logins, cancellationToken))?.Message;
-
-    private async Task<string?> FindManagerErrorAsync(Principal user, Principal manager, CancellationToken cancellationToken)
-    {
-        var found = (await members.FindAsync([manager], cancellationToken)).GetValueOrDefault(manager);
-        if (found?.Person is null)
-            return $"{manager.Name} isn't an active user. Choose another manager, or invite them first.";
-        return found.Names.Contains(user) ? "People can't be their own manager. Choose someone else." : null;
-    }
 }

@@ -7,6 +7,7 @@ namespace Approvals.Application.People;
 public interface ILoginStore
 {
     /// <summary>Returns why <see cref="SetAsync"/> would refuse the logins, or null. It changes nothing.</summary>
+    /// <remarks>A taken login is reported even for an unknown person, so that an invitation can be checked.</remarks>
     Task<LoginRefusal?> CheckAsync(Principal name, IReadOnlyList<Principal> logins, CancellationToken cancellationToken);
 
     /// <summary>Replaces the logins of the name's current or last holder, and logs the change.</summary>

@@ -53,7 +53,14 @@ public abstract record ProtectedCall
 
     /// <summary>Invites a user, or resets an account. Null keeps a value of an existing account.</summary>
     public sealed record Invite(Principal Name, Roles? Roles, IReadOnlyList<Principal>? Groups, string? DisplayName, bool IsEmailed)
-        : ProtectedCall;
+        : ProtectedCall
+    {
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public Principal? Manager { get; init; }
+
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public IReadOnlyList<Principal>? Logins { get; init; }
+    }
 
     /// <summary>Changes only what it names, so that several edits of one account can wait for approval at the same time.</summary>
     public sealed record EditAccount(Principal Name) : ProtectedCall

@@ -89,7 +89,18 @@ public sealed class StoredCalls(IServiceProvider services, TimeProvider time)
     private async Task<AppliedChange> InviteAsync(ProtectedCall.Invite call, Caller caller, CancellationToken cancellationToken)
     {
         const string NameTaken = "This name now belongs to an SSO or SCIM user.";
-        var spec = new InvitationSpec(call.Name, call.Roles, call.Groups) { DisplayName = call.DisplayName };
+        var spec = new InvitationSpec(call.Name, call.Roles, call.Groups)
+        {
+            DisplayName = call.DisplayName,
+            Manager = call.Manager,
+            Logins = call.Logins,
+        };
+        var accounts = Get<LocalAccountService>();
+        var error = await accounts.FindManagerErrorAsync(spec.Name, spec.Manager, cancellationToken)
+            ?? await accounts.FindLoginErrorAsync(spec.Name, spec.Logins, cancellationToken);
+        if (error is not null)
+            throw Conflict(error);
+
         var emails = Get<EmailInvitations>();
         if (!call.IsEmailed && !emails.IsRequired)
         {

@@ -2,6 +2,7 @@ using System.Data.Common;
 using System.Text.Json.Nodes;
 using Approvals.Application.Accounts;
 using Approvals.Application.AdminLog;
+using Approvals.Application.People;
 using Approvals.Domain.Principals;
 using Approvals.Storage.AdminLog;
 using Approvals.Storage.People;
@@ -31,6 +32,8 @@ internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
             // The transaction runs again if its connection broke before the answer.
             if (await FindAsync(connection, link.Digest, cancellationToken) is { } stored)
                 return stored.Invitation;
+            if (await HasTakenLoginAsync(connection, spec, cancellationToken))
+                return null;
             var existing = (await connection.QueryAsync(
                 "SELECT person_id FROM local_accounts WHERE name = @Text", new { spec.Name.Text }, row => (Guid?)row.GetGuid(0), cancellationToken)).SingleOrDefault();
             var before = await AccountState.ReadAsync(connection, spec.Name, cancellationToken);
@@ -54,12 +57,11 @@ internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
                     link.Lifetime,
                 },
                 cancellationToken);
-            if (spec.DisplayName is not null)
-                await LocalAccountRows.SetFullNameAsync(connection, person, spec.DisplayName, cancellationToken);
+            var loginChanges = await SetDetailsAsync(connection, person, spec, cancellationToken);
             var invitation = (await FindAsync(connection, link.Digest, cancellationToken))!.Invitation;
             await LocalAccountRows.RecordAsync(
                 connection, person, ChangeOf(invitation), link.IssuedBy, offered.Roles, offered.Groups, cancellationToken);
-            await log.WriteAsync(connection, call, ChangesOf(invitation, before, offered), cancellationToken);
+            await log.WriteAsync(connection, call, [.. ChangesOf(invitation, before, offered), .. loginChanges], cancellationToken);
             return invitation;
         },
         cancellationToken);
@@ -152,6 +154,26 @@ internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
         },
         cancellationToken);
 
+    private async Task<bool> HasTakenLoginAsync(DbConnection connection, InvitationSpec spec, CancellationToken cancellationToken) =>
+        spec.Logins is not null
+        && await LoginRows.CheckAsync(connection, database.Dialect, spec.Name, spec.Logins, cancellationToken) is LoginRefusal.Taken;
+
+    /// <summary>Stores the values that grant the user nothing, and therefore apply before the link is used.</summary>
+    /// <returns>The log entry for the logins, if they changed.</returns>
+    private static async Task<IReadOnlyList<AdminChange>> SetDetailsAsync(
+        DbConnection connection, Guid person, InvitationSpec spec, CancellationToken cancellationToken)
+    {
+        if (spec.DisplayName is not null)
+            await LocalAccountRows.SetFullNameAsync(connection, person, spec.DisplayName, cancellationToken);
+        if (spec.Manager is not null)
+            await Managers.SetAsync(connection, person, spec.Manager, cancellationToken);
+        if (spec.Logins is null)
+            return [];
+        var changes = await LoginRows.CompareAsync(connection, spec.Name, spec.Logins, cancellationToken);
+        await LoginRows.ReplaceAsync(connection, person, spec.Logins, cancellationToken);
+        return changes;
+    }
+
     /// <summary>Describes the account as it will be once the link is used. A new account is in its groups immediately.</summary>
     private static List<AdminChange> ChangesOf(Invitation invitation, AccountState? before, InvitationSpec offered)
     {
@@ -162,7 +184,7 @@ internal sealed class InvitationStore(SqlDatabase database) : IInvitationStore
             LocalAccountRows.TextsOf(offered.Groups) ?? before!.Groups,
             IsActive: true)
         {
-            Manager = before?.Manager,
+            Manager = offered.Manager ?? before?.Manager,
         };
         var type = invitation.IsReset ? "account.reset" : "account.invited";
         var change = new AdminChange(type, offered.Name.Text, before?.ToJson(), WithLink(after, invitation));

@@ -27,12 +27,6 @@ internal static class LoginRows
     public static async Task<LoginRefusal?> CheckAsync(
         DbConnection connection, SqlDialect dialect, Principal name, IReadOnlyList<Principal> logins, CancellationToken cancellationToken)
     {
-        var known = await connection.QueryAsync(
-            "SELECT 1 FROM person_names WHERE name = @Text UNION ALL SELECT 1 FROM known_people WHERE person = @Text",
-            new { name.Text }, _ => true, cancellationToken);
-        if (known.Count == 0)
-            return new LoginRefusal.UnknownPerson();
-
         var owner = PersonRows.HolderOf("@name");
         var holder = PersonRows.HolderOf("item.value");
         var taken = await connection.QueryAsync(
@@ -45,7 +39,13 @@ internal static class LoginRows
             """,
             new { name = name.Text, logins = logins.Select(login => login.Text).ToArray() },
             row => Principal.Parse(row.GetString(0)), cancellationToken);
-        return taken.Count == 0 ? null : new LoginRefusal.Taken(taken[0]);
+        if (taken.Count > 0)
+            return new LoginRefusal.Taken(taken[0]);
+
+        var known = await connection.QueryAsync(
+            "SELECT 1 FROM person_names WHERE name = @Text UNION ALL SELECT 1 FROM known_people WHERE person = @Text",
+            new { name.Text }, _ => true, cancellationToken);
+        return known.Count == 0 ? new LoginRefusal.UnknownPerson() : null;
     }
 
     public static async Task<Guid?> FindHolderAsync(DbConnection connection, Principal name, CancellationToken cancellationToken)

@@ -3,7 +3,7 @@ using Approvals.Application.Accounts;
 namespace Approvals.Web.Accounts;
 
 /// <param name="History">Newest first.</param>
-public sealed record AccountModel(LocalAccount Account, IReadOnlyList<AccountChange> History, AccountForm Form, DateTimeOffset Now)
+public sealed record AccountModel(LocalAccount Account, IReadOnlyList<AccountChange> History, PersonModel Person, DateTimeOffset Now)
 {
     public bool IsOwn { get; init; }
 
@@ -15,8 +15,4 @@ public sealed record AccountModel(LocalAccount Account, IReadOnlyList<AccountCha
 
     /// <summary>Why the link could not be emailed, or null.</summary>
     public string? EmailError { get; init; }
-
-    public string? Confirmation { get; init; }
-
-    public string? Error { get; init; }
 }

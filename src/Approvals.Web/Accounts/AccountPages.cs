@@ -1,9 +1,7 @@
-using System.Globalization;
 using Approvals.Api.Accounts;
 using Approvals.Application.Accounts;
 using Approvals.Application.Cluster;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Requests;
 using Approvals.Http.Addresses;
 using Approvals.Http.Authentication;
 using Approvals.Http.Binding;
@@ -14,7 +12,7 @@ using Approvals.Web.Rendering;
 
 namespace Approvals.Web.Accounts;
 
-/// <summary>The pages on which operators invite, edit, reset, unlock and deactivate local accounts. Auditors read them.</summary>
+/// <summary>The pages on which operators invite, reset, unlock and deactivate local accounts. Auditors read them.</summary>
 internal static class AccountPages
 {
     public static void MapAccountPages(this RouteGroupBuilder pages)
@@ -22,17 +20,16 @@ internal static class AccountPages
         var readers = pages.For(Roles.Operator | Roles.Auditor, "operator or auditor");
         readers.MapGet("/people/account", Show).AddEndpointFilter(GuardAsync);
         var people = pages.For(Roles.Operator, "operator").MapGroup("/people").AddEndpointFilter(GuardAsync);
-        people.MapGet("/invite", () => Page.Of<InvitePage>(new InviteModel(AccountForm.Empty)));
+        people.MapGet("/invite", (string? login) => Page.Of<InvitePage>(new InviteModel(AccountForm.Empty with { Logins = login })));
         people.MapAccessChangePages();
         var forms = people.MapForms();
         forms.MapPost("/invite", Invite).WithListFields(field => field == "roles");
-        forms.MapPost("/edit", Edit).WithListFields(field => field == "roles");
         forms.MapPost("/reset", (Delegate)Reset).WithReplacement(AccessChange.Reset);
         forms.MapPost("/unlock", Unlock);
         forms.MapPost("/deactivate", Deactivate).WithReplacement(AccessChange.Deactivation);
     }
 
-    private static async ValueTask<object?> GuardAsync(EndpointFilterInvocationContext invocation, EndpointFilterDelegate next)
+    internal static async ValueTask<object?> GuardAsync(EndpointFilterInvocationContext invocation, EndpointFilterDelegate next)
     {
         var context = invocation.HttpContext;
         try
@@ -53,7 +50,8 @@ internal static class AccountPages
             : null;
         if (link is not null)
             context.KeepOutOfCaches();
-        return await PageOfAsync(context, account, model => model with { Link = link, Confirmation = ConfirmationOf(done) });
+        return await PageOfAsync(
+            context, account, model => model with { Link = link, Person = model.Person with { Confirmation = ConfirmationOf(done) } });
     }
 
     private static string? ConfirmationOf(string? done) => done switch
@@ -66,10 +64,11 @@ internal static class AccountPages
     };
 
     private static async Task<IResult> Invite(
-        HttpContext context, ILocalAccountStore accounts, EmailInvitations emails, IAccountMailer mailer)
+        HttpContext context, ILocalAccountStore accounts, EmailInvitations emails, IAccountMailer mailer, LocalAccountService service,
+        PersonReader reader)
     {
         var fields = await BodyReader.ReadFormAsync(context);
-        var form = Validate(AccountForm.Read(fields));
+        var form = AccountForm.Read(fields).Validate();
         if (form.Errors.Count > 0)
             return Refuse(form, StatusCodes.Status422UnprocessableEntity);
         var spec = form.ToBody().ToSpec();
@@ -80,10 +79,16 @@ internal static class AccountPages
         // A reset has consequences that this form does not explain.
         if (await accounts.FindAsync(spec.Name, context.RequestAborted) is { Status: AccountStatus.Active or AccountStatus.Locked })
             return Refuse(form.WithError("name", "This person already has an account. To reset it, select the person on the People page."), StatusCodes.Status409Conflict);
+        // The form does not show the logins of a person who is invited again, so it only adds to them.
+        var logins = LoginsField.Apply(await reader.LoginsAsync(spec.Name, context.RequestAborted), shown: "", form.Logins);
+        spec = spec with { Manager = UserNames.Parse(form.Manager), Logins = logins };
+        if (await FindConflictAsync() is { } conflict)
+            return Refuse(conflict, StatusCodes.Status409Conflict);
         try
         {
-            return await IssueAsync(context, spec, fields)
-                ?? Refuse(form.WithError("name", Problems.NameTaken.Detail), StatusCodes.Status409Conflict);
+            if (await IssueAsync(context, spec, fields) is { } issued)
+                return issued;
+            return Refuse(await FindConflictAsync() ?? form.WithError("name", Problems.NameTaken.Detail), StatusCodes.Status409Conflict);
         }
         catch (AccountMailException failure)
         {
@@ -92,23 +97,10 @@ internal static class AccountPages
             return Page.Of<InvitePage>(new InviteModel(form) { Error = error }, ErrorKind.EmailFailed.Status);
         }
 
+        Task<AccountForm?> FindConflictAsync() => form.FindConflictAsync(service, spec.Name, spec.Manager, logins, context.RequestAborted);
+
         static IResult Refuse(AccountForm form, int status) => Page.Of<InvitePage>(new InviteModel(form) { Error = "No link was created. Fix the errors below." }, status);
     }
-
-    private static Task<IResult> Edit(HttpContext context, LocalAccountService accounts) => ChangeAsync(context, async (account, fields) =>
-    {
-        var form = Validate(AccountForm.Read(fields));
-        if (form.Errors.Count > 0)
-            return await PageOfAsync(context, account.Name, model => model with { Form = form, Error = "Nothing was saved. Fix the errors below." }, StatusCodes.Status422UnprocessableEntity);
-        var spec = form.ToBody().ToSpec();
-        var edited = account with { Roles = spec.Roles!.Value, Groups = spec.Groups!, Version = int.TryParse(fields["version"], CultureInfo.InvariantCulture, out var version) ? version : 0 };
-        if (form.DisplayName is not null)
-            edited = edited with { DisplayName = spec.DisplayName };
-        if (form.Manager is not null)
-            edited = edited with { Manager = UserNames.Parse(form.Manager) };
-        var error = await accounts.EditAsync(account, edited, context.Person(), context.RequestAborted);
-        return await ResultOfAsync(context, account, error, "saved");
-    });
 
     private static Task<IResult> Reset(HttpContext context) => ChangeAsync(context, async (account, fields) =>
     {
@@ -144,7 +136,7 @@ internal static class AccountPages
     }
 
     /// <summary>Emails the link if that is required, or possible and not declined with <c>send=false</c>. Otherwise, shows it.</summary>
-    /// <returns>Null if the name belongs to a user who has no local account.</returns>
+    /// <returns>Null if the name belongs to a user who has no local account, or if another person has a login.</returns>
     /// <exception cref="AccountMailException">The email was not sent.</exception>
     private static async Task<IResult?> IssueAsync(HttpContext context, InvitationSpec spec, IFormCollection fields)
     {
@@ -170,30 +162,20 @@ internal static class AccountPages
 
     private static async Task<IResult> ResultOfAsync(HttpContext context, LocalAccount account, string? error, string done) => error is null
         ? Done(account.Name, done)
-        : await PageOfAsync(context, account.Name, model => model with { Error = error }, StatusCodes.Status409Conflict);
+        : await PageOfAsync(
+            context, account.Name, model => model with { Person = model.Person with { Error = error } }, StatusCodes.Status409Conflict);
 
-    private static async Task<IResult> PageOfAsync(HttpContext context, Principal? name, Func<AccountModel, AccountModel> complete, int status = StatusCodes.Status200OK)
+    private static async Task<IResult> PageOfAsync(
+        HttpContext context, Principal? name, Func<AccountModel, AccountModel> complete, int status = StatusCodes.Status200OK)
     {
-        if (await FindAsync(context, name) is not { } account)
+        if (name is null)
             return NoAccount;
-        var services = context.RequestServices;
-        var history = await services.GetRequiredService<ILocalAccountStore>().HistoryAsync(account.Name, context.RequestAborted);
-        var model = new AccountModel(account, history, AccountForm.Of(account), services.GetRequiredService<TimeProvider>().GetUtcNow());
-        model = model with { IsOwn = context.Person().Is(account.Name), IsOperator = context.Person().Is(Roles.Operator) };
-        return Page.Of<AccountPage>(complete(model), status);
+        return await context.RequestServices.GetRequiredService<PersonReader>().AccountPageAsync(context, name, complete, status)
+            ?? NoAccount;
     }
 
     internal static async Task<LocalAccount?> FindAsync(HttpContext context, Principal? name) =>
         name is null ? null : await context.RequestServices.GetRequiredService<ILocalAccountStore>().FindAsync(name, context.RequestAborted);
-
-    private static AccountForm Validate(AccountForm form)
-    {
-        var errors = new ValidationErrors();
-        form.ToBody().Check(errors);
-        if (!string.IsNullOrWhiteSpace(form.Manager) && UserNames.Parse(form.Manager) is null)
-            errors.Add("manager", UserNames.DescribeError(form.Manager));
-        return form with { Errors = errors.ToErrors() };
-    }
 
     internal static IResult NoAccount => Page.Of<ErrorPage>(
         new ErrorModel(404, "No local account has this name", "SSO and SCIM users are managed in your identity provider."), StatusCodes.Status404NotFound);

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Approvals.Application.Accounts;
 using Approvals.Application.AdminLog;
 using Approvals.Application.NamedPolicies;
 using Approvals.Domain.NamedPolicies;
@@ -230,23 +231,41 @@ public sealed class StarterTests
         (await site.SqlAsync("SELECT max(compatible_from) FROM schema_migrations")).ShouldBe(48);
     }
 
+    [MatrixTheory]
+    [MemberData(nameof(Databases))]
+    public async Task Login_on_an_invitation_is_known_immediately_and_a_taken_one_stores_nothing(string provider)
+    {
+        await using var site = await StartWithPeopleAsync(provider);
+        using var admin = await site.JoinAsync("admin@example.com", ["operator"]);
+        await PutPolicyAsync(site, new { approvers = Team, requireInitiator = true });
+        (await CreateAsync(site, "cy-acme")).Status.ShouldBe(403);
+
+        await SubmitAsync(admin, "/people/invite", ("name", "cy@example.com"), ("logins", "cy-acme"), ("manager", AnnName));
+
+        (await CreateAsync(site, "cy-acme")).Status.ShouldBe(201);
+        // The page checks first, so only a concurrent change gets this far.
+        var late = new InvitationSpec(Principal.User("di@example.com"), null, null) { Logins = [Principal.User("cy-acme")] };
+        (await site.Invitations.IssueAsServerAsync(late, default)).ShouldBeNull();
+        (await admin.GetAsync("/people/edit?name=di@example.com")).Status.ShouldBe(404);
+    }
+
     [Fact]
     public async Task Operator_edits_logins_on_the_People_page()
     {
         await using var site = await StartWithPeopleAsync("sqlite");
         using var admin = await site.JoinAsync("admin@example.com", ["operator"]);
-        (await admin.GetAsync("/people")).Text.ShouldContain("/people/logins?name=user%3Aann.lee");
+        (await admin.GetAsync("/people")).Text.ShouldContain("/people/edit?name=user%3Aann.lee");
 
         var saved = await SubmitAsync(admin, "/people/logins", ("name", AnnName), ("logins", $"{Login}\r\n alee \r\n"));
         var taken = await SubmitAsync(admin, "/people/logins", ("name", "bob@example.com"), ("logins", "alee"));
         var invalid = await SubmitAsync(admin, "/people/logins", ("name", "bob@example.com"), ("logins", "group:team"));
 
-        (await FollowAsync(admin, saved)).VisibleText().ShouldContain("Logins saved.");
+        (await FollowAsync(admin, saved)).VisibleText().ShouldContain("Changes saved.");
         taken.Status.ShouldBe(409);
         taken.VisibleText().ShouldContain("alee is another person's name or login.");
         invalid.Status.ShouldBe(422);
         (await admin.GetAsync("/people")).VisibleText().ShouldContain($"alee, {Login}");
-        (await admin.GetAsync("/people/logins?name=nobody")).Status.ShouldBe(404);
+        (await admin.GetAsync("/people/edit?name=nobody")).Status.ShouldBe(404);
     }
 
     [Theory]

@@ -46,7 +46,7 @@ public sealed class AutomaticApplyTests(AdminSite admin) : IClassFixture<AdminSi
     [Fact]
     public async Task Logins_are_set_when_the_change_is_approved()
     {
-        const string Page = "/people/logins?name=max@example.com";
+        const string Page = "/people/edit?name=max@example.com";
         using var max = await admin.JoinAsync("max@example.com");
         var proposal = await ProposeAsync(max, "/people/logins", ("name", "max@example.com"), ("logins", "max-acme"));
         (await max.GetAsync(Page)).Text.ShouldNotContain("max-acme");
@@ -55,6 +55,38 @@ public sealed class AutomaticApplyTests(AdminSite admin) : IClassFixture<AdminSi
 
         (await max.GetAsync(proposal)).VisibleText().ShouldContain("Change the logins of max@example.com");
         (await max.GetAsync(Page)).Text.ShouldContain("max-acme");
+    }
+
+    [Fact]
+    public async Task One_approval_covers_an_invitation_with_its_login_and_manager()
+    {
+        const string Page = "/people/edit?name=uma@example.com";
+        using var max = await admin.JoinAsync("max@example.com");
+        var proposal = await ProposeAsync(
+            max, "/people/invite", ("name", "uma@example.com"), ("logins", "uma-acme"), ("manager", "max@example.com"));
+        (await max.GetAsync(Page)).Status.ShouldBe(404);
+        (await max.TextAsync(proposal)).ShouldMatch("manager.*max@example.com.*uma-acme");
+
+        await ApplyAsync(max, proposal);
+
+        (await admin.Mailbox.NextWithoutAnnouncementsAsync()).To.ShouldBe("uma@example.com");
+        var form = (await max.GetAsync(Page)).Text;
+        form.ShouldContain("name=\"logins\" value=\"uma-acme\"");
+        form.ShouldContain("name=\"manager\" value=\"max@example.com\"");
+    }
+
+    [Fact]
+    public async Task One_approval_covers_the_roles_and_logins_of_a_form()
+    {
+        const string Page = "/people/edit?name=vic@example.com";
+        using var max = await admin.JoinAsync("max@example.com");
+        (await admin.JoinAsync("vic@example.com")).Dispose();
+        var saved = await max.SubmitAsync(await max.GetAsync(Page), "/people/edit", ("roles", "auditor"), ("logins", "vic-acme"));
+        (await max.GetAsync(Page)).Text.ShouldNotContain("vic-acme");
+
+        await ApplyAsync(max, saved.Header("Location")!);
+
+        (await max.TextAsync("/people?q=vic")).ShouldMatch("vic-acme.*Auditor");
     }
 
     [Fact]

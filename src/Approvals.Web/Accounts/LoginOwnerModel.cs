@@ -1,0 +1,6 @@
+namespace Approvals.Web.Accounts;
+
+/// <summary>The question of which person has a login.</summary>
+/// <param name="ReturnPath">The page to open after the person is saved, or null.</param>
+/// <param name="UnknownName">The answer that matched no person, or null.</param>
+public sealed record LoginOwnerModel(string Login, string? ReturnPath, string? UnknownName);
