@@ -49,7 +49,7 @@ public sealed class GroupTests(SqliteTestSite site) : IClassFixture<SqliteTestSi
         await page.Keyboard.TypeAsync("may");
         await Expect(page.Locator("[role=option]")).ToContainTextAsync(["Maya Okafor"]);
         (await owen.ViolationsAsync("an open picker for several names")).ShouldBeEmpty();
-        await page.Locator("[role=option]").ClickAsync();
+        await page.Locator("[role=option]").First.ClickAsync();
         await Expect(approvers).ToHaveValueAsync("group:security\nuser:maya@example.com");
 
         await page.Keyboard.TypeAsync("service:ci,service:ci\ngroup:cn=legal,dc=example\nmistake\n");
@@ -58,6 +58,75 @@ public sealed class GroupTests(SqliteTestSite site) : IClassFixture<SqliteTestSi
         await Expect(approvers).ToHaveValueAsync("user:maya@example.com\nservice:ci\ngroup:cn=legal,dc=example");
         await Expect(page.Locator(".picker-chip")).ToHaveCountAsync(3);
         await Expect(page.Locator("#approvers-0-entry")).ToBeFocusedAsync();
+        owen.Complaints.ShouldBeEmpty();
+    }
+
+    [Theory]
+    [InlineData("/new-policy", "approvers-0", "Tom", "Tom Baker", "user:tb@example.com")]
+    [InlineData("/people/invite", "invite-manager", "Tom", "Tom Baker", "tb@example.com")]
+    [InlineData("/people/invite", "invite-groups", "tool", "toolsmiths", "toolsmiths")]
+    [InlineData("/groups/members?group=toolsmiths", "member", "Tom", "Tom Baker", "tb@example.com")]
+    [InlineData("/history", "filter-requester", "Tom", "Tom Baker", "user:tb@example.com")]
+    [InlineData("/new-policy", "approvers-0", "zed", "zed", "user:zed")]
+    [InlineData("/new-policy", "approvers-0", "Zed Li", "Zed Li", "user:z2@example.com")]
+    [InlineData("/new-policy", "approvers-0", "toolsmiths", "toolsmiths", "group:toolsmiths")]
+    public async Task Enter_takes_the_best_suggestion_before_and_after_it_has_loaded(
+        string path, string id, string typed, string first, string value)
+    {
+        await using var owen = await OpenPickerAsync(path, id);
+        var page = owen.Page;
+        var entry = page.Locator($"#{id}-entry");
+        await entry.FillAsync(typed);
+        await Expect(page.Locator("[role=option]").First).ToContainTextAsync(first);
+        await entry.PressAsync("Enter");
+        await Expect(page.Locator("#" + id)).ToHaveValueAsync(value);
+
+        await entry.PressAsync("Backspace");
+        var answer = await HoldSuggestionsAsync(page);
+        await entry.FillAsync(typed);
+        await entry.PressAsync("Enter");
+        await Expect(page.Locator("#" + id)).ToHaveValueAsync(typed);
+        answer.SetResult();
+
+        await Expect(page.Locator("#" + id)).ToHaveValueAsync(value);
+        page.Url.ShouldBe(owen.Url + path);
+        owen.Complaints.ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Text_as_typed_is_the_last_option_and_typing_continues_during_a_lookup()
+    {
+        await using var owen = await OpenPickerAsync("/new-policy", "approvers-0");
+        var page = owen.Page;
+        await page.Locator("#approvers-0-entry").FillAsync("Tom");
+        await Expect(page.Locator("[role=option]")).ToContainTextAsync(["Tom Baker", "Use “Tom” as typed"]);
+        await page.Keyboard.PressAsync("ArrowUp");
+        await page.Keyboard.PressAsync("Enter");
+        await Expect(page.Locator("#approvers-0")).ToHaveValueAsync("Tom");
+
+        var answer = await HoldSuggestionsAsync(page);
+        await page.Keyboard.TypeAsync("baker\nz2@example.com\ntool\nservice:c");
+        answer.SetResult();
+
+        await Expect(page.Locator("#approvers-0"))
+            .ToHaveValueAsync("Tom\nuser:tb@example.com\nz2@example.com\ngroup:toolsmiths\nservice:c");
+        await Expect(page.Locator("#approvers-0-entry")).ToHaveValueAsync("service:c");
+        owen.Complaints.ShouldBeEmpty();
+    }
+
+    [Theory]
+    [InlineData("Tom\n\n")]
+    [InlineData("tb@example.com\n")]
+    public async Task Form_is_submitted_only_after_the_lookup(string keys)
+    {
+        await using var owen = await OpenPickerAsync("/people/edit?login=tbaker", "owner");
+        var answer = await HoldSuggestionsAsync(owen.Page);
+
+        await owen.Page.Locator("#owner-entry").PressSequentiallyAsync(keys);
+        answer.SetResult();
+
+        await Expect(owen.Page.Locator("h1")).ToHaveTextAsync("tb@example.com");
+        await Expect(owen.Page.GetByLabel("GitHub or GitLab name")).ToHaveValueAsync("tbaker");
         owen.Complaints.ShouldBeEmpty();
     }
 
@@ -95,7 +164,7 @@ public sealed class GroupTests(SqliteTestSite site) : IClassFixture<SqliteTestSi
         await finn.Page.Keyboard.PressAsync("Escape");
         await Expect(option).ToHaveCountAsync(0);
         await finn.Page.Keyboard.PressAsync("ArrowDown");
-        await option.ClickAsync();
+        await option.First.ClickAsync();
         await finn.Button("Apply").ClickAsync();
         await Expect(finn.Page.Locator("[data-list] [data-title]")).ToHaveTextAsync(["From Quentin"]);
         finn.Complaints.ShouldBeEmpty();
@@ -155,5 +224,33 @@ public sealed class GroupTests(SqliteTestSite site) : IClassFixture<SqliteTestSi
         await ivo.OpenAsync("/settings");
         await Expect(ivo.Page.GetByText(message)).ToBeVisibleAsync();
         await Expect(ivo.Page.GetByLabel("Notify me in this browser")).Not.ToBeCheckedAsync();
+    }
+
+    /// <summary>Delays all suggestions until the result is set.</summary>
+    private static async Task<TaskCompletionSource> HoldSuggestionsAsync(IPage page)
+    {
+        var answer = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        await page.RouteAsync("**/suggestions?*", async route =>
+        {
+            await answer.Task;
+            await route.ContinueAsync();
+        });
+        return answer;
+    }
+
+    /// <summary>Among the names that start with Zed, the exact ones come last in the alphabet.</summary>
+    private async Task<Person> OpenPickerAsync(string path, string id)
+    {
+        string[] groups = ["toolsmiths"];
+        await site.OperateAsync("/api/invitations", new { name = "tb@example.com", displayName = "Tom Baker", groups });
+        await site.InviteAsync("z1@example.com", "Zed Lindgren");
+        await site.InviteAsync("z2@example.com", "Zed Li");
+        await site.InviteAsync("zed", "Other Person");
+        var owen = await Person.SignInAsync(site, "owen@example.com", roles: AllRoles, browser: site.Browser, path: path);
+        if (id == "member")
+            await owen.Button("Add a member").ClickAsync();
+        if (id == "filter-requester")
+            await owen.Page.Locator(".more-filters > summary").ClickAsync();
+        return owen;
     }
 }

@@ -2,6 +2,7 @@ using System.Net;
 using Approvals.Host.Tests.Accounts;
 using Approvals.Host.Tests.Browser.Support;
 using Approvals.Testing;
+using Approvals.Web.PolicyEditor;
 
 namespace Approvals.Host.Tests.Groups;
 
@@ -24,6 +25,61 @@ public sealed class PickerTests(PickerSite team) : IClassFixture<PickerSite>
         answer.VisibleText().ShouldContain(shown);
         WebUtility.HtmlDecode(answer.Text).ShouldContain(offered is null ? "field-note" : $"data-value=\"{offered}\"");
         answer.Text.Contains("data-value", StringComparison.Ordinal).ShouldBe(offered is not null);
+    }
+
+    [Theory]
+    [InlineData("release", "release is a new group. It's created when you submit this form.")]
+    [InlineData("securty", "securty is a new group. Did you mean security?")]
+    public async Task Group_that_a_form_creates_gets_a_note_instead_of_a_warning(string group, string note)
+    {
+        var typing = await team.Olga.GetAsync("/suggestions?kind=groups&createsGroups=true&text=" + group);
+        var refused = await LocalSite.SubmitAsync(team.Olga, "/people/invite", ("name", ""), ("groups", group));
+
+        foreach (var answer in new[] { typing, refused })
+        {
+            answer.VisibleText().ShouldContain(note);
+            answer.Text.ShouldContain("field-note neutral");
+            answer.Text.ShouldNotMatch("spelling|doubtful");
+        }
+    }
+
+    [Fact]
+    public async Task Address_is_completed_but_never_replaced_by_one_that_contains_it()
+    {
+        await team.Ann.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Hi", approvers = new[] { "user:jimbob@example.com" } });
+
+        (await SuggestAsync(team.Ann, "person", "jimbob@ex")).Text.ShouldContain("data-choice=\"jimbob@example.com\"");
+        foreach (var address in (string[])["bob@example.com", "imbob@example.com"])
+            (await SuggestAsync(team.Ann, "person", address)).Text.ShouldNotContain("role=\"option\"", customMessage: address);
+    }
+
+    [Fact]
+    public async Task No_template_opens_with_a_warning()
+    {
+        foreach (var template in PolicyTemplate.All)
+        {
+            var form = await team.Olga.GetAsync("/new-policy?from=" + template.Key);
+            var again = await team.Olga.SubmitAsync(form, "/new-policy", ("action", "describe"));
+
+            foreach (var page in new[] { form, again })
+                page.VisibleText().ShouldNotMatch("Warning|spelling|isn't a known", template.Key);
+        }
+    }
+
+    [Fact]
+    public async Task Template_whose_group_has_no_members_is_reported_in_the_review_and_after_saving()
+    {
+        const string Shortage = "needs 1 approval from group:finance, but has no known active members";
+        var form = await team.Olga.GetAsync("/new-policy?from=expense");
+        form.VisibleText().ShouldContain("The group finance has no members yet.");
+
+        var review = await team.Olga.SubmitAsync(
+            form, "/new-policy", ("audience", "listed"), ("requesters", "service:x"), ("action", "review"));
+
+        review.VisibleText().ShouldContain(Shortage);
+        review.VisibleText().ShouldNotMatch("spelling|Warning: The group finance");
+        (await team.Olga.SubmitAsync(review, "/new-policy", ("action", "save"))).Status.ShouldBe(303);
+        (await team.Olga.TextAsync("/policies/expenses/edit")).ShouldContain(Shortage);
     }
 
     [Fact]
@@ -92,7 +148,8 @@ public sealed class PickerTests(PickerSite team) : IClassFixture<PickerSite>
     public async Task Account_page_points_out_a_group_that_no_one_else_is_in()
     {
         var page = await team.Olga.GetAsync("/people/account?name=ann@example.com&done=saved");
-        page.VisibleText().ShouldContain("No one else is in “cn=legal,dc=example”. If you expected");
+        page.VisibleText().ShouldContain("No one else is in “cn=legal,dc=example” yet.");
+        page.VisibleText().ShouldNotContain("spelling");
         page.Text.ShouldMatch("No one else is in <span class=\"chip\"><span [^>]*aria-label=\"group\"");
     }
 
