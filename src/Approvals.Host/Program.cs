@@ -41,6 +41,9 @@ try
     }
 
     var builder = ServerBuilder.Create(arguments);
+    // The demo creates its database in the temporary folder before the settings are read.
+    if (arguments.IsDemo)
+        TemporaryFolder.Choose(sqliteFile: null);
     using var demo = arguments.IsDemo ? new DemoMode(builder.Configuration) : null;
     var settings = SettingsOf(builder);
     JsonPreload.Start(hasCluster: settings.Nodes is not null);

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using Approvals.Host.Configuration;
-using Approvals.Host.Operations;
 
 namespace Approvals.Host.Demo;
 
@@ -10,12 +9,10 @@ public sealed class DemoMode : IDisposable
     /// <summary>Settings that would connect the demo to the data of a real installation.</summary>
     private static readonly string[] Ignored = ["Database:", "Audit:", "Integrations:", "Channels:Slack:AppToken", "PublicUrl"];
 
-    private readonly DirectoryInfo directory;
+    private readonly DirectoryInfo directory = Directory.CreateTempSubdirectory("approvals-demo-");
 
     public DemoMode(ConfigurationManager configuration)
     {
-        TemporaryFolder.Choose(sqliteFile: null);
-        directory = Directory.CreateTempSubdirectory("approvals-demo-");
         var values = configuration.AsEnumerable().Where(pair => pair.Value is not null && Ignored.Any(prefix => pair.Key.StartsWith(prefix, StringComparison.OrdinalIgnoreCase)))
             .ToDictionary(pair => pair.Key, string? (_) => "", StringComparer.OrdinalIgnoreCase);
         values["Database:ConnectionString"] = Path.Combine(directory.FullName, "approvals.db");

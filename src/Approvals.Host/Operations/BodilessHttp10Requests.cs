@@ -71,6 +71,9 @@ internal static class BodilessHttp10Requests
 
                 var head = match == Match.Yes ? read.Buffer.ToArray() : null;
                 input.AdvanceTo(read.Buffer.Start);
+                // Otherwise Kestrel would wait for more bytes before it starts its time limit for the headers.
+                if (read.IsCanceled)
+                    input.CancelPendingRead();
                 return head;
             }
         }
