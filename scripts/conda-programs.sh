@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Installs Airflow, NumPy, Vault, Temporal, Helm, Terraform, OpenTofu, nginx and a Kubernetes API server from conda-forge for the system tests.
 # The tests look for them in the same cache folder.
+#   scripts/conda-programs.sh gate   installs only actionlint, which the gate tier needs too
 set -euo pipefail
 cache="${XDG_CACHE_HOME:-$HOME/.cache}/approvals"
 
@@ -11,6 +12,9 @@ provide() {
   command -v micromamba >/dev/null || { echo "Install micromamba, which this script needs to install $program." >&2; return 1; }
   micromamba create --quiet --yes --prefix "$cache/$program" --override-channels --channel conda-forge "$@"
 }
+
+provide actionlint actionlint=1.7.12
+[ "${1:-}" != gate ] || exit 0
 
 # Airflow 3.1.8 depends on a version of SQLAlchemy-Utils that fails to import with SQLAlchemy 2.1.
 provide airflow apache-airflow=3.1.8 python=3.12 "sqlalchemy<2.1"

@@ -8,7 +8,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Approvals.Ui.Tests;
 
-/// <summary>Follows the README's steps with the release files, and checks the layout and accessibility of each page on the way.</summary>
+/// <summary>Sets up a team from the release files, and checks the layout and accessibility of each page on the way.</summary>
 [Collection(OnAnotherSite.Name)]
 public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
 {
@@ -197,19 +197,5 @@ public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
 
     private static Task ClickAsync(IPage page, string button) => page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();
 
-    /// <summary>Saves screenshots too, if <c>APPROVALS_SCREENSHOTS</c> names a directory.</summary>
-    private async Task CheckAsync(IPage page, string name)
-    {
-        await page.WaitForLoadStateAsync();
-        foreach (var (width, theme) in ((int, ColorScheme)[])[(390, ColorScheme.Dark), (390, ColorScheme.Light), (1280, ColorScheme.Dark), (1280, ColorScheme.Light)])
-        {
-            await page.SetViewportSizeAsync(width, 800);
-            await page.EmulateMediaAsync(new() { ColorScheme = theme, ReducedMotion = ReducedMotion.Reduce });
-            faults.AddRange((await page.ViolationsAsync()).Select(violation => $"{name}, {width}, {theme}: {violation}"));
-            if (await page.EvaluateAsync<bool>("document.documentElement.scrollWidth > innerWidth"))
-                faults.Add($"{name} is wider than {width} pixels");
-            if (Environment.GetEnvironmentVariable("APPROVALS_SCREENSHOTS") is { } directory)
-                await page.ScreenshotAsync(new() { Path = Path.Combine(directory, $"{name}-{width}-{theme}.png"), FullPage = true });
-        }
-    }
+    private async Task CheckAsync(IPage page, string name) => faults.AddRange(await page.FaultsInEveryLayoutAsync(name));
 }
