@@ -40,7 +40,7 @@ public sealed class FirstPipelineTests(SqliteTestSite site) : IDisposable
         bob = await second.NewPageAsync();
         await SetUpTeamAsync(server);
         runner = new CiRunner(installation, await CreateAndTryKeyAsync());
-        await runner.CreateRepositoryAsync(Deployment);
+        await runner.CreateRepositoryAsync($"4711+{AnnsLogin}@users.noreply.github.com", Deployment);
 
         await ann.GetByRole(AriaRole.Link, new() { Name = "Add the job to your pipeline" }).ClickAsync();
         var workflow = await CopyAsync("GitHub Actions", "job-github");
@@ -70,6 +70,7 @@ public sealed class FirstPipelineTests(SqliteTestSite site) : IDisposable
         runner.Log.ShouldContain(authorOption);
         var withAuthor = workflow.Replace("--policy", authorOption + " --policy", StringComparison.Ordinal);
         await ShouldDeployAsync(runner.RunOnGitHubAsync(withAuthor, "github-merge-queue[bot]"));
+        await ShouldDeployAsync(runner.RunOnGitHubAsync(workflow, "dependabot[bot]", $"GITHUB_TRIGGERING_ACTOR={AnnsLogin}"));
         faults.ShouldBeEmpty();
     }
 

@@ -55,6 +55,8 @@ internal sealed class StarterLookup(PersonDirectory people, IKnownPeopleStore cr
 
         var isLogin = known.Count == 0;
         var owners = await FindOwnersAsync(name, isLogin, cancellationToken);
+        if (PrivateCommitAddress.LoginOf(name) is { } login)
+            owners.AddRange(await FindOwnersAsync(login, isLogin, cancellationToken));
         foreach (var owner in owners)
             excluded.AddRange(await NamesOfAsync(owner, cancellationToken));
 

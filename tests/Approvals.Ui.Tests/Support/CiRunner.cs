@@ -17,11 +17,11 @@ internal sealed class CiRunner(Installation installation, string key)
     public string Log => File.Exists(Folder + "/log") ? File.ReadAllText(Folder + "/log") : "";
 
     /// <summary>Creates the repository with 60 commits. Its <c>deploy.sh</c> has the given commands.</summary>
-    public Task CreateRepositoryAsync(string deployment) => installation.RunAsync($$"""
+    public Task CreateRepositoryAsync(string author, string deployment) => installation.RunAsync($$"""
         git init --quiet --initial-branch main shop.git && cd shop.git
         printf '#!/bin/sh\n%s\n' {{ShellQuoting.Quote(deployment)}} >deploy.sh && chmod +x deploy.sh && git add deploy.sh
         for number in {1..60}; do
-          git -c user.name=Ann -c user.email=ann@example.com commit --quiet --allow-empty --message "Change $number"
+          git -c user.name=Ann -c user.email={{author}} commit --quiet --allow-empty --message "Change $number"
         done
         """);
 
