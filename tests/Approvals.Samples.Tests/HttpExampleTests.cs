@@ -71,7 +71,7 @@ public sealed class HttpExampleTests(LiveService service)
 
         await ShouldFailAsync(run);
         run.Output.ShouldStartWith("Not started (400): ");
-        run.Output.ShouldContain("group:");
+        run.Output.ShouldContain("approvers[0]");
     }
 
     [Fact]
