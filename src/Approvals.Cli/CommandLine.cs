@@ -3,6 +3,7 @@ using System.CommandLine.Help;
 using System.CommandLine.Invocation;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Commands;
+using Approvals.Cli.Errors;
 using Approvals.Cli.Help;
 using Approvals.Cli.Hooks;
 using Approvals.Cli.Mcp;

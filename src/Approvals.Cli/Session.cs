@@ -5,6 +5,7 @@ using Approvals.Cli.Arguments;
 using Approvals.Cli.Errors;
 using Approvals.Cli.Login;
 using Approvals.Cli.Output;
+using Approvals.Cli.Running.Ci;
 using Approvals.Cli.Service;
 using Approvals.Client;
 using Approvals.Client.Ci;
@@ -180,6 +181,7 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
             UrlSource = UrlSourceOf(parsed),
             TokenSource = TokenSourceOf(parsed, bearer, isEntered: given is not null),
             IsPersonal = IsPersonal,
+            IsInCi = CiFacts.IsInCi(Environment),
             Environment = Environment,
         };
         if (bearer is not null)

@@ -243,7 +243,7 @@ public sealed class ReadTests
         using var http = new HttpClient(new FakeService()) { BaseAddress = new Uri("http://elsewhere:1234/") };
         var client = new Client.ApprovalsClient(http, new Client.ApprovalsClientOptions { MaxAttempts = 1 });
         var failure = await Should.ThrowAsync<Client.ApprovalsException>(() => client.GetAsync(Guid.Empty));
-        Output.ErrorText.Of(failure, new Errors.ErrorContext(http.BaseAddress))
+        Errors.ErrorText.Of(failure, new Errors.ErrorContext(http.BaseAddress))
             .ShouldBe("Cannot reach http://elsewhere:1234/: Connection refused (elsewhere:1234). "
                 + "Set APPROVALS_URL or --url to the URL of a running server.");
     }

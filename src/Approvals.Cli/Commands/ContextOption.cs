@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Cli.Arguments;
+using Approvals.Cli.Errors;
 using Approvals.Cli.Output;
 using Approvals.Client;
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Approvals.Cli.Arguments;
+using Approvals.Cli.Errors;
 using Approvals.Cli.Output;
 using Approvals.Cli.Yaml;
 using YamlDotNet.Core;

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Approvals.Cli.Arguments;
+using Approvals.Cli.Errors;
 using Approvals.Cli.Output;
 using Approvals.Cli.Terraform;
 using Approvals.Client.Contracts;

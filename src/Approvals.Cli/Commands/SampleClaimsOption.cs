@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Approvals.Cli.Errors;
 using Approvals.Cli.Output;
 
 namespace Approvals.Cli.Commands;

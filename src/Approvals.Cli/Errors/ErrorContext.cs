@@ -15,5 +15,7 @@ internal sealed record ErrorContext(Uri? Server, ParseResult? Parsed = null)
     /// <summary>True if the token belongs to a personal sign-in.</summary>
     public bool IsPersonal { get; init; }
 
+    public bool IsInCi { get; init; }
+
     public Func<string, string?> Environment { get; init; } = _ => null;
 }

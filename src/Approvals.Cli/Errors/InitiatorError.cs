@@ -1,5 +1,3 @@
-using Approvals.Cli.Output;
-using Approvals.Cli.Running.Ci;
 using Approvals.Client.Ci;
 
 namespace Approvals.Cli.Errors;
@@ -25,7 +23,7 @@ internal static class InitiatorError
             return $"The policy requires an initiator, but a bot started this run. {NameAuthor}";
         if (names.Count > 0)
             return ErrorText.OnOneLine(detail);
-        if (CiFacts.IsInCi(variable))
+        if (context.IsInCi)
             return $"The policy requires an initiator, but this CI run names no user. {NameAuthor}";
         return "The policy requires an initiator. Name the person who started the run with --initiator user:EMAIL";
     }

@@ -1,5 +1,3 @@
-using Approvals.Cli.Output;
-
 namespace Approvals.Cli.Errors;
 
 /// <summary>Explains a 401 response, and names the source of the token.</summary>

@@ -4,10 +4,10 @@ using System.Text.Json;
 using Approvals.Agents.Hooks;
 using Approvals.Agents.Requests;
 using Approvals.Cli.Arguments;
+using Approvals.Cli.Errors;
 using Approvals.Cli.Hooks.Settings;
 using Approvals.Cli.Login;
 using Approvals.Cli.Mcp;
-using Approvals.Cli.Output;
 
 namespace Approvals.Cli.Hooks;
 

@@ -4,8 +4,8 @@ using System.Text.Json.Nodes;
 using Approvals.Agents.Mcp;
 using Approvals.Agents.Requests;
 using Approvals.Cli.Arguments;
+using Approvals.Cli.Errors;
 using Approvals.Cli.Login;
-using Approvals.Cli.Output;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
 

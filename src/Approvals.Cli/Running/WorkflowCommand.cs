@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text.Json;
 using Approvals.Cli.Arguments;
+using Approvals.Cli.Errors;
 using Approvals.Cli.Output;
 using Approvals.Cli.Pins;
 using Approvals.Cli.Pins.Files;

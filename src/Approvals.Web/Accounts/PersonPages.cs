@@ -27,7 +27,7 @@ internal static class PersonPages
     {
         var operators = pages.For(Roles.Operator, "operator");
         operators.MapGet("/people/edit", Show);
-        operators.MapGet("/people/logins", (HttpRequest request) => Redirect(request.HttpContext, "/people/edit" + request.QueryString));
+        operators.MapGet("/people/logins", (HttpRequest request) => RedirectTo(request.HttpContext, "/people/edit" + request.QueryString));
         var forms = operators.MapForms();
         forms.MapPost("/people/edit", SaveAccount).WithListFields(field => field == "roles").AddEndpointFilter(AccountPages.GuardAsync);
         forms.MapPost("/people/logins", SaveLogins);
@@ -42,7 +42,7 @@ internal static class PersonPages
 
         var hasName = !string.IsNullOrWhiteSpace(name);
         if (string.IsNullOrWhiteSpace(login))
-            return hasName ? NoPerson : Redirect(context, "/people");
+            return hasName ? NoPerson : RedirectTo(context, "/people");
         var question = new LoginOwnerModel(login.Trim(), returnPath, hasName ? name : null);
         return Page.Of<LoginOwnerPage>(question, hasName ? StatusCodes.Status404NotFound : StatusCodes.Status200OK);
 
@@ -143,5 +143,5 @@ internal static class PersonPages
         return stored with { Form = typed with { Logins = typed.Logins ?? stored.Form.Logins }, Origin = origin };
     }
 
-    private static IResult Redirect(HttpContext context, string path) => Results.Redirect(context.Links().To(path));
+    private static IResult RedirectTo(HttpContext context, string path) => Results.Redirect(context.Links().To(path));
 }

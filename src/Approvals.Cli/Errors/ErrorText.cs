@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text.Json;
-using Approvals.Cli.Errors;
+using Approvals.Cli.Output;
 using Approvals.Client;
 using Approvals.Client.Contracts;
 
-namespace Approvals.Cli.Output;
+namespace Approvals.Cli.Errors;
 
 /// <summary>Says in one line what went wrong and what to do.</summary>
 internal static class ErrorText
