@@ -97,6 +97,10 @@ public sealed record ApprovalView
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Execution? Execution { get; init; }
 
+    /// <summary>The commits that the request ships. Omitted if the request has none. Lists have only the first commit.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Source? Source { get; init; }
+
     /// <summary>Values by key, by which lists can be filtered.</summary>
     public required IReadOnlyDictionary<string, string> Tags { get; init; }
 
@@ -289,6 +293,7 @@ public sealed record ApprovalView
             WorkflowId = request.WorkflowId,
             JobId = request.JobId,
             Execution = request.Execution,
+            Source = request.Source,
             Tags = request.Tags,
             Requester = request.Requester,
             Initiator = request.StartedBy,
@@ -353,6 +358,7 @@ public sealed record ApprovalView
             Context = omitsContext ? null : view.Context,
             ContextOmitted = omitsContext,
             Execution = null,
+            Source = view.Source is { } source ? source with { Commits = [source.Head] } : null,
             Votes = omitsRemarks ? [.. view.Votes.Select(vote => vote with { Reason = null, Comment = null, Inputs = null })] : view.Votes,
             Delegations = omitsRemarks ? [.. view.Delegations.Select(delegation => delegation with { Reason = null })] : view.Delegations,
             RemarksOmitted = omitsRemarks,

@@ -18,8 +18,8 @@ public static class Eraser
         approval is Approval.Decided { Erased: true, Request.Concurrency: null, Revocation: null or { Reason: null } } && approval.Request.Inputs.All(input => input.Default is null);
 
     /// <summary>
-    /// The state without description, context, claims, highlights, concurrency group, input defaults, comments and addresses, and without
-    /// the texts and inputs of votes, delegations, exemptions, the decision and the result.
+    /// The state without description, context, source, claims, highlights, concurrency group, input defaults, comments and addresses,
+    /// and without the texts and inputs of votes, delegations, exemptions, the decision and the result.
     /// </summary>
     public static Approval Erase(Approval approval, ApprovalEvent.Erased erased)
     {
@@ -30,6 +30,7 @@ public static class Eraser
                 Title = Placeholder,
                 Description = null,
                 Execution = null,
+                Source = null,
                 Context = RawJson.EmptyObject,
                 Routing = approval.Request.Routing?.WithoutValues(),
                 Workload = approval.Request.Workload is { } workload

@@ -14,7 +14,8 @@ public sealed record CreateRequest(HttpContext Context, CreateApprovalRequest Dr
 
     public static async ValueTask<CreateRequest> BindAsync(HttpContext context)
     {
-        var body = await BodyReader.ReadAsync<CreateApprovalRequest>(context);
+        // The jobs of one pipeline can clone to different depths, and still make the same request.
+        var body = await BodyReader.ReadAsync<CreateApprovalRequest>(context, notCompared: "source");
         var query = new QueryReader(context.Request);
         var untilCollected = query.Flag("untilCollected");
         if (untilCollected && body.Key is null)

@@ -13,8 +13,9 @@ public interface ISupersededRequests
     /// found this one then.
     /// </summary>
     /// <param name="approval">A new approval with a concurrency.</param>
+    /// <param name="except">Other requests to leave out.</param>
     /// <exception cref="Journal.JournalUnavailableException">The database did not answer.</exception>
-    Task<IReadOnlyList<SupersededRequest>> FindAsync(Approval approval, CancellationToken cancellationToken);
+    Task<IReadOnlyList<SupersededRequest>> FindAsync(Approval approval, IReadOnlyList<Guid> except, CancellationToken cancellationToken);
 
     /// <summary>Finds a newer request that has started in the approval's group, or else its requester's pending or approved one.</summary>
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>

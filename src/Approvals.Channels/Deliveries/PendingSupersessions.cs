@@ -3,6 +3,7 @@ using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
+using Approvals.Domain.Sources;
 
 namespace Approvals.Channels.Deliveries;
 
@@ -10,7 +11,7 @@ namespace Approvals.Channels.Deliveries;
 /// Ends the requests whose place a new one takes. The outbox message that was committed with the new request says that this is to be done. It is removed
 /// afterwards, so after a crash in between another node does it again, which changes nothing for those that have ended.
 /// </summary>
-public sealed class PendingSupersessions(ISupersededRequests superseded, IApprovalGateway gateway)
+public sealed class PendingSupersessions(ISupersededRequests superseded, IApprovalReader reader, IApprovalGateway gateway)
 {
     /// <summary>True for the message of a new request that may take the place of others. One that a rule rejected does not.</summary>
     public static bool AreNeededFor(OutboxMessage message) =>
@@ -21,13 +22,36 @@ public sealed class PendingSupersessions(ISupersededRequests superseded, IApprov
     /// <exception cref="Application.Journal.JournalUnavailableException">The database did not answer.</exception>
     public async Task<bool> EndAsync(OutboxMessage message, CancellationToken cancellationToken)
     {
+        var approval = message.Approval;
+        List<Guid> unaffected = [];
+        var isReplaced = false;
         while (true)
         {
-            var found = await superseded.FindAsync(message.Approval, cancellationToken);
+            var found = await superseded.FindAsync(approval, unaffected, cancellationToken);
+            List<SupersededRequest> replaced = [];
+            foreach (var request in found)
+            {
+                if (await WouldGoBackAsync(approval, request, cancellationToken))
+                    unaffected.Add(OtherThan(approval, request));
+                else
+                    replaced.Add(request);
+            }
+
             await Task.WhenAll(
-                found.Select(request => gateway.AskAsync(request.Id, new ApprovalCommand.Supersede(request.By), cancellationToken)));
-            if (found.Count < ISupersededRequests.Limit)
-                return message.Approval is Approval.Pending && found.Any(request => request.Id == message.ApprovalId);
+                replaced.Select(request => gateway.AskAsync(request.Id, new ApprovalCommand.Supersede(request.By), cancellationToken)));
+            isReplaced |= replaced.Exists(request => request.Id == approval.Id);
+            if (found.Count < ISupersededRequests.Limit && replaced.Count == found.Count)
+                return approval is Approval.Pending && isReplaced;
         }
     }
+
+    /// <summary>A slow build of an old commit can ask last. It must not cancel the request for a newer commit.</summary>
+    private async Task<bool> WouldGoBackAsync(Approval approval, SupersededRequest request, CancellationToken cancellationToken)
+    {
+        if (approval.Request.Source is null || await reader.FindAsync(OtherThan(approval, request), cancellationToken) is not { } other)
+            return false;
+        return request.By == approval.Id ? SourceComparison.Of(approval, other).IsBehind : SourceComparison.Of(other, approval).IsBehind;
+    }
+
+    private static Guid OtherThan(Approval approval, SupersededRequest request) => request.Id == approval.Id ? request.By : request.Id;
 }

@@ -83,6 +83,7 @@ public static class CreateRequestValidator
             WorkflowId = draft.WorkflowId,
             JobId = draft.JobId,
             Execution = draft.Execution,
+            Source = SourceSpecReader.Read(errors, draft.Source),
             Tags = Tags(errors, draft),
             Requester = requester,
             Stages = PolicySpecReader.Stages(errors, draft),

@@ -34,6 +34,14 @@ static class CanonicalJson
     public static string Hash(JsonElement element) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Write(element))));
 
+    /// <summary>The hash that an object would have without one of its members.</summary>
+    public static string HashWithout(JsonElement element, string member)
+    {
+        var text = new StringBuilder();
+        AppendObject(text, element, omitted: member);
+        return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text.ToString())));
+    }
+
     private static void Append(StringBuilder text, JsonElement element)
     {
         switch (element.ValueKind)
@@ -66,9 +74,11 @@ static class CanonicalJson
         }
     }
 
-    private static void AppendObject(StringBuilder text, JsonElement element)
+    private static void AppendObject(StringBuilder text, JsonElement element, string? omitted = null)
     {
         var members = element.EnumerateObject().Select(member => (Name: NameOf(member), member.Value)).ToList();
+        if (omitted is not null)
+            members.RemoveAll(member => member.Name == omitted);
         // RFC 8785 sorts by UTF-16 code units, as ordinal comparison does.
         members.Sort((left, right) => string.CompareOrdinal(left.Name, right.Name));
         text.Append('{');

@@ -37,6 +37,10 @@ public sealed record ApprovalRequest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Execution? Execution { get; init; }
 
+    /// <summary>Null unless the requester reported its commits.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Source? Source { get; init; }
+
     /// <summary>At most <c>CreateRequestValidator.MaxTags</c>, by which lists can be filtered.</summary>
     public IReadOnlyDictionary<string, string> Tags { get; init; } = ReadOnlyDictionary<string, string>.Empty;
 

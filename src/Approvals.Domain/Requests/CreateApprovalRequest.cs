@@ -22,6 +22,8 @@ public sealed record CreateApprovalRequest : RequestTerms
 
     public Execution? Execution { get; init; }
 
+    public SourceSpec? Source { get; init; }
+
     public IReadOnlyDictionary<string, string?>? Tags { get; init; }
 
     public string? Priority { get; init => field = EnumNames.Normalize(value, EnumParser.Priorities.Keys); }

@@ -45,11 +45,12 @@ public static class BodyReader
         return body;
     }
 
-    public static async ValueTask<JsonBody<T>> ReadAsync<T>(HttpContext context)
+    /// <param name="notCompared">A member of the body that can differ in a retry with the same idempotency key.</param>
+    public static async ValueTask<JsonBody<T>> ReadAsync<T>(HttpContext context, string? notCompared = null)
         where T : class
     {
         var body = await ReadAsync(context);
-        return new JsonBody<T>(context, ParseValid<T>(context, body), IdempotencyKeyHeader.Read(context, body));
+        return new JsonBody<T>(context, ParseValid<T>(context, body), IdempotencyKeyHeader.Read(context, body, notCompared));
     }
 
     /// <remarks>
@@ -134,10 +135,12 @@ public static class BodyReader
     private static bool IsOptional<T>() => typeof(T).IsAssignableTo(typeof(IOptionalBody));
 
     /// <summary>The digest of the parsed body. White space and the order of the fields do not change it, and null is the same as no body.</summary>
-    public static string Hash(JsonElement body)
+    public static string Hash(JsonElement body, string? without = null)
     {
         try
         {
+            if (without is not null && body.ValueKind == JsonValueKind.Object)
+                return CanonicalJson.HashWithout(body, without);
             return body.ValueKind is JsonValueKind.Undefined or JsonValueKind.Null ? HashOfNothing : CanonicalJson.Hash(body);
         }
         catch (FormatException noForm)

@@ -27,8 +27,10 @@ public static class IdempotencyKeyHeader
     /// <summary>
     /// Returns the key with the digest of the body. The key is valid only for this caller, run and route. Null when the header is absent.
     /// </summary>
-    public static IdempotencyKey? Read(HttpContext context, JsonElement body) =>
-        Read(context.Request) is { } key ? Scope(key, context.GetRequiredCaller(), RouteOf(context), BodyReader.Hash(body)) : null;
+    public static IdempotencyKey? Read(HttpContext context, JsonElement body, string? notCompared = null) =>
+        Read(context.Request) is { } key
+            ? Scope(key, context.GetRequiredCaller(), RouteOf(context), BodyReader.Hash(body, notCompared))
+            : null;
 
     public static IdempotencyKey Scope(string key, Caller caller, string route, string bodyHash)
     {

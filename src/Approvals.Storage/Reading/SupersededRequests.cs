@@ -10,9 +10,10 @@ internal sealed class SupersededRequests(SqlDatabase database) : ISupersededRequ
     /// <summary>Creation times come from an estimate of the database's clock.</summary>
     private static readonly TimeSpan ClockTolerance = TimeSpan.FromSeconds(1);
 
-    public Task<IReadOnlyList<SupersededRequest>> FindAsync(Approval approval, CancellationToken cancellationToken) =>
+    public Task<IReadOnlyList<SupersededRequest>> FindAsync(
+        Approval approval, IReadOnlyList<Guid> except, CancellationToken cancellationToken) =>
         database.Background.QueryAsync(
-            Sql(database.Dialect, approval.Request.OrderTimeMs is not null), ValuesOf(approval),
+            Sql(database.Dialect, approval.Request.OrderTimeMs is not null, except.Count > 0), ValuesOf(approval, [.. except]),
             row => new SupersededRequest(row.GetGuid(0), row.GetGuid(1)), cancellationToken);
 
     public async Task<Guid?> FindNewerAsync(Approval approval, CancellationToken cancellationToken)
@@ -29,7 +30,7 @@ internal sealed class SupersededRequests(SqlDatabase database) : ISupersededRequ
             WHERE {InSameGroup(database.Dialect)} AND {Status(database.Dialect)} IN ('pending', 'approved') AND {other} > {own}
             ORDER BY r.created_at DESC, r.id DESC LIMIT 1
             """,
-            ValuesOf(approval), row => (Guid?)row.GetGuid(0), cancellationToken);
+            ValuesOf(approval, []), row => (Guid?)row.GetGuid(0), cancellationToken);
     }
 
     public Task<DateTimeOffset?> FindFutureCreationAsync(CancellationToken cancellationToken) =>
@@ -37,10 +38,10 @@ internal sealed class SupersededRequests(SqlDatabase database) : ISupersededRequ
             "SELECT (SELECT max(created_at) FROM approval_requests), clock_timestamp()", null,
             row => row.TimeOrNull(0) > row.Time(1) + ClockTolerance ? row.TimeOrNull(0) : null, cancellationToken);
 
-    internal static string Sql(SqlDialect dialect, bool hasOrderTime = false)
+    internal static string Sql(SqlDialect dialect, bool hasOrderTime = false, bool hasExceptions = false)
     {
         var (other, own) = Places(dialect, hasOrderTime);
-        var same = InSameGroup(dialect);
+        var same = InSameGroup(dialect) + (hasExceptions ? $" AND NOT (r.id {dialect.In("@except")})" : "");
         var status = Status(dialect);
         return $"""
             SELECT id, newer FROM (
@@ -83,8 +84,9 @@ internal sealed class SupersededRequests(SqlDatabase database) : ISupersededRequ
 
     private static string Status(SqlDialect dialect) => dialect.Either("r.status COLLATE \"C\"", "r.status");
 
-    private static object ValuesOf(Approval approval) => new
+    private static object ValuesOf(Approval approval, Guid[] except) => new
     {
+        except,
         approval.Id,
         approval.CreatedAt,
         orderTimeMs = approval.Request.OrderTimeMs ?? 0,

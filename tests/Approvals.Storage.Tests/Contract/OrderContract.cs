@@ -117,8 +117,10 @@ public abstract class OrderContract : CommandContract
         var first = await CreateAsync(now.AddSeconds(-1), place);
         var second = await CreateAsync(now, place);
 
-        (await requests.FindAsync(first, default)).ShouldBe([new(ahead.Id, first.Id), new(first.Id, second.Id)], ignoreOrder: true);
-        (await requests.FindAsync(second, default)).ShouldBe([new(ahead.Id, second.Id), new(first.Id, second.Id)], ignoreOrder: true);
+        (await requests.FindAsync(first, [], default)).ShouldBe([new(ahead.Id, first.Id), new(first.Id, second.Id)], ignoreOrder: true);
+        (await requests.FindAsync(second, [], default)).ShouldBe([new(ahead.Id, second.Id), new(first.Id, second.Id)], ignoreOrder: true);
+        (await requests.FindAsync(first, [second.Id], default)).ShouldBe([new(ahead.Id, first.Id)]);
+        (await requests.FindAsync(second, [ahead.Id], default)).ShouldBe([new(first.Id, second.Id)]);
         (await requests.FindNewerAsync(first, default)).ShouldBe(second.Id);
         (await requests.FindNewerAsync(second, default)).ShouldBeNull();
 

@@ -22,6 +22,7 @@ ApprovalView:
     workflowId: The workflow that the request belongs to, according to the requester. Null if there is none.
     jobId: The job within the workflow, according to the requester. Null if there is none.
     execution: A workflow's report of what it runs under the approval. Absent if there is none, and in lists.
+    source: The commits that the request ships, according to the requester. Absent if there are none. Lists have only the first commit.
     tags: String keys and values to search and filter by.
     priority: The urgency of the request, which affects digests and quiet hours.
     requester: &requester The user or service that created the request.
@@ -228,6 +229,20 @@ EscalationLevel:
     afterMs: >-
       The latest time at which they join, in milliseconds after the request's creation. If null, they join at an escalating timeout, when
       too few approvers remain, or with the next timed level.
+
+Source:
+  description: The code that a request ships, according to the requester.
+  fields:
+    repository: The URL of the Git remote. Null if none was given.
+    ref: The branch or tag. Null if none was given.
+    commits: The checked-out commit and its first-parent ancestors, newest first.
+
+SourceCommit:
+  description: A commit of a source.
+  fields:
+    id: The full commit hash, in lower case.
+    subject: The first line of the commit message. Null if none was given.
+    at: The committer time.
 
 Highlight:
   description: A context value that approvers see first.

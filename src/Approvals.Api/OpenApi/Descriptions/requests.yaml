@@ -17,6 +17,9 @@ CreateApprovalRequest:
       Set by [workflows](../integrate/client.md#what-an-approval-covers): up to 100 each of `commands` (`jobId` and `command`),
       `changedFiles` and `interruptedJobs`, and the number of `moreChangedFiles`. The last three cause warnings. With changed files,
       `contextHasOutputs: true` turns off auto-approval and allowances.
+    source: >-
+      The [commits that the request ships](../integrate/what-ships.md): `repository`, `ref`, and up to 30 `commits` with `id`, `subject`
+      and `at`, newest first. It is not part of the context, and a retry with the same idempotency key can send a different one.
     concurrency: >-
       What the action changes, such as `shop-production`. Requests with the same value
       [start in order](../integrate/integrations.md#deploy-in-order). One that `autoReject` rejects replaces no other.
@@ -71,6 +74,20 @@ EscalationSpec:
   fields:
     to: The users, groups and services that join the current and later stages that are not mandatory.
     afterMs: The latest time at which they join, measured from the creation of the request.
+
+SourceSpec:
+  description: The code that a request ships. The server cannot verify it, and it does not affect who must approve.
+  fields:
+    repository: The URL of the Git remote. The server removes a user name and password.
+    ref: The branch or tag.
+    commits: The checked-out commit and up to 29 of its first-parent ancestors, newest first.
+
+CommitSpec:
+  description: A commit of a source.
+  fields:
+    id: The full commit hash, with 40 or 64 hexadecimal digits.
+    subject: The first line of the commit message.
+    at: The committer time, as an RFC 3339 timestamp with an offset.
 
 HighlightSpec:
   description: >-

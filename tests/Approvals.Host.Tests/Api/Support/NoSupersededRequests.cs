@@ -6,7 +6,8 @@ namespace Approvals.Host.Tests.Api.Support;
 /// <summary>The in-memory host orders no requests. <see cref="Starting.OrderApiTests"/> uses a database for that.</summary>
 internal sealed class NoSupersededRequests : ISupersededRequests
 {
-    public Task<IReadOnlyList<SupersededRequest>> FindAsync(Approval approval, CancellationToken cancellationToken) =>
+    public Task<IReadOnlyList<SupersededRequest>> FindAsync(
+        Approval approval, IReadOnlyList<Guid> except, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<SupersededRequest>>([]);
 
     public Task<Guid?> FindNewerAsync(Approval approval, CancellationToken cancellationToken) => Task.FromResult<Guid?>(null);
