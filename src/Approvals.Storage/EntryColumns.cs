@@ -26,6 +26,11 @@ internal static class EntryColumns
         .With("title", Text, (pending, _) => pending.Entry.After.Request.Title)
         .With("request", Text, (pending, _) => pending.State!.Request);
 
+    /// <summary>The columns of a state row that are computed from the request, and written whenever it is.</summary>
+    public static IRowColumns<PendingEntry> Place(this IRowColumns<PendingEntry> entries) => entries
+        .With("group_key", Text, (pending, _) => pending.State!.Place?.Key)
+        .With("order_at", TimestampTz, (pending, _) => pending.State!.Place?.OrderAt.UtcDateTime);
+
     /// <summary>The columns of a state row that events change.</summary>
     public static IRowColumns<PendingEntry> State(this IRowColumns<PendingEntry> entries) => entries
         .With("version", Integer, (pending, _) => pending.Entry.After.Version)

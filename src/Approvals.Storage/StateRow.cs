@@ -3,6 +3,7 @@ using Approvals.Application.Journal;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Search;
+using Approvals.Storage.Starting;
 
 namespace Approvals.Storage;
 
@@ -23,6 +24,9 @@ internal sealed record StateRow
 
     public required string? Request { get; init; }
 
+    /// <summary>Written only together with <see cref="Request"/>.</summary>
+    public required GroupPlace? Place { get; init; }
+
     public required string? Tags { get; init; }
 
     public required DateTimeOffset? Deadline { get; init; }
@@ -41,6 +45,7 @@ internal sealed record StateRow
         var decision = (after as Approval.Decided)?.Decision;
         var erases = entry.ErasedVersions.Count > 0;
         var renames = entry.Rows.Any(row => row.Type == EventTypes.Pseudonymized);
+        var writesRequest = entry.IsCreate || erases || renames;
         var isLarge = Approvals.Domain.Remarks.AreLarge(after);
         var snapshot = isLarge ? ApprovalSnapshot.Of(after).WithoutRemarks() : ApprovalSnapshot.Of(after);
         return new StateRow
@@ -49,9 +54,8 @@ internal sealed record StateRow
             State = Stored(JsonSerializer.Serialize(snapshot, DomainJson.Compact.ApprovalSnapshot)),
             Comments = erases || entry.Rows.Any(row => row.Type == CommentedType) ? JsonSerializer.Serialize(after.Comments, DomainJson.Compact.IReadOnlyListComment) : null,
             Remarks = isLarge ? JsonSerializer.Serialize(Approvals.Domain.Remarks.Of(after), DomainJson.Compact.Remarks) : null,
-            Request = entry.IsCreate || erases || renames
-                ? Stored(JsonSerializer.Serialize(after.Request, DomainJson.Compact.ApprovalRequest))
-                : null,
+            Request = writesRequest ? Stored(JsonSerializer.Serialize(after.Request, DomainJson.Compact.ApprovalRequest)) : null,
+            Place = writesRequest ? GroupPlace.Of(after) : null,
             Tags = entry.IsCreate && after.Request.Tags.Count > 0 ? JsonSerializer.Serialize(after.Request.Tags) : null,
             Deadline = (after as Approval.Pending)?.Deadline,
             DecidedAt = decision?.At,

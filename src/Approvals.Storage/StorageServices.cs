@@ -150,6 +150,7 @@ public static class StorageServices
             .AddSingleton<IAnnouncementStore, AnnouncementStore>()
             .AddSingleton<IInAppAnnouncements, InAppAnnouncements>()
             .AddSingleton<IOlderVersions, OlderVersions>()
+            .AddSingleton<IRebuild, GroupPlaceRebuild>()
             .AddSingleton<IRebuild, SearchRebuild>()
             .AddSingleton<IProposalStore, ProposalStore>()
             .AddSingleton<IRebuildStatus, RebuildStatus>()

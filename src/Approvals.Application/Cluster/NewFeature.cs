@@ -77,4 +77,7 @@ public enum NewFeature
 
     /// <summary>The order of starts, its release event and start windows, which older versions would ignore or could not read.</summary>
     Order,
+
+    /// <summary>The columns for a request's group, which older versions leave empty. They never exclude those versions.</summary>
+    GroupPlaces,
 }

@@ -12,6 +12,9 @@ public sealed record GroupStart(Guid Id, DateTimeOffset CreatedAt, string Run, l
     [JsonIgnore]
     public DateTimeOffset OrderTime => OrderTimeMs is { } time ? DateTimeOffset.FromUnixTimeMilliseconds(time) : CreatedAt;
 
+    /// <summary>The <see cref="OrderTime"/> of any request, whether or not it has started.</summary>
+    public static DateTimeOffset OrderTimeOf(Approval approval) => Of(approval, run: "").OrderTime;
+
     internal static GroupStart Of(Approval approval, string run) => new(approval.Id, approval.CreatedAt, run, approval.Request.OrderTimeMs);
 
     internal bool IsNewerThan(GroupStart other) => (OrderTime, CreatedAt, Id).CompareTo((other.OrderTime, other.CreatedAt, other.Id)) > 0;

@@ -36,6 +36,12 @@ public static class StartRules
         return verdict;
     }
 
+    /// <summary>True if the request has not started, and can start now or after a wait.</summary>
+    /// <param name="approval">A state with its <see cref="Approval.Group"/>.</param>
+    public static bool CanStillStart(Approval approval, DateTimeOffset now) =>
+        approval is Approval.Pending or Approval.Decided { IsUnused: true }
+        && JudgeForRun(approval, FreezeSet.None, now, run: null) is not StartVerdict.Stop;
+
     /// <summary>The answer for something new that a run does under the approval. A newer start by another run stops it.</summary>
     /// <param name="run">Null if the run is unknown.</param>
     internal static StartVerdict JudgeForRun(Approval approval, FreezeSet freezes, DateTimeOffset now, string? run) =>

@@ -37,6 +37,7 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time, ILo
         [NewFeature.Freezes] = new(database, time, log, since: 52),
         [NewFeature.Starts] = new(database, time, log, since: 53),
         [NewFeature.Order] = new(database, time, log, since: 54),
+        [NewFeature.GroupPlaces] = new(database, time, log, since: 57),
     };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)

@@ -17,7 +17,7 @@ internal sealed class PostgresBatchStatements
 
     private readonly BatchStatement append = new("Journal.append", statement =>
     {
-        VersionCheck(statement).State().Remarks()
+        VersionCheck(statement).State().Remarks().Place()
             .With("group_id", Uuid, (pending, _) => pending.Group)
             .With("policy_changes", Bigint, (pending, _) => pending.Group is null ? null : pending.Entry.PolicyChanges)
             .With("erased_title", Text, (pending, _) => pending.State!.Request is null ? null : pending.Entry.After.Request.Title)
@@ -54,7 +54,7 @@ internal sealed class PostgresBatchStatements
 
     private readonly BatchStatement create = new("Journal.create", statement =>
     {
-        statement.Columns().State().Request()
+        statement.Columns().State().Request().Place()
             .With("not_before", TimestampTz, (pending, _) => pending.Entry.NotBefore?.UtcDateTime)
             .With("not_after", TimestampTz, (pending, _) => pending.Entry.NotAfter?.UtcDateTime)
             .With("policy_changes", Bigint, (pending, _) => pending.Entry.PolicyChanges)

@@ -15,7 +15,7 @@ namespace Approvals.Storage.Journal;
 internal sealed class SqliteBatchWriter(SqliteDatabase database, TimeProvider time) : IBatchWriter
 {
     private static readonly (EntryTable Table, string Sql) Created = Insert(
-        EntryTable.Of<PendingEntry>("approval_requests", pending => [pending], entries => entries.Request().State()
+        EntryTable.Of<PendingEntry>("approval_requests", pending => [pending], entries => entries.Request().Place().State()
             .With("idempotency_key", Text, (pending, _) => pending.Entry.CreateKey?.Text)
             .With("idempotency_body_hash", Text, (pending, _) => pending.Entry.CreateKey?.BodyHash)),
         "ON CONFLICT DO NOTHING");
@@ -150,7 +150,12 @@ internal sealed class SqliteBatchWriter(SqliteDatabase database, TimeProvider ti
             session.Execute("DELETE FROM approval_search WHERE approval_id = $1", id);
         // Only an erasure or a pseudonym changes the request.
         if (!entry.IsCreate && state.Request is not null)
-            session.Execute("UPDATE approval_requests SET title = $2, request = $3 WHERE id = $1", id, entry.After.Request.Title, state.Request);
+        {
+            session.Execute(
+                "UPDATE approval_requests SET title = $2, request = $3, group_key = $4, order_at = $5 WHERE id = $1",
+                id, entry.After.Request.Title, state.Request, state.Place?.Key, state.Place?.OrderAt);
+        }
+
         if (entry.Closes)
             session.Execute("UPDATE approval_assignees SET open = 0, deadline = NULL, decided_at = $2 WHERE approval_id = $1", id, state.DecidedAt);
         if (entry.Timers is not null)

@@ -63,12 +63,14 @@ updated AS (
   SET version = u.version, head_hash = u.head_hash, stage = u.stage, escalation_level = u.escalation_level, status = u.status, updated_at = u.updated_at,
     deadline = u.deadline, decided_at = u.decided_at, ready_at = u.ready_at, outcome = u.outcome, cause = u.cause, state = u.state,
     paused_ms = u.paused_ms,
+    group_key = CASE WHEN u.erased_request IS NULL THEN r.group_key ELSE u.group_key END,
+    order_at = CASE WHEN u.erased_request IS NULL THEN r.order_at ELSE u.order_at END,
     comments = coalesce(u.comments, r.comments), remarks = u.remarks, title = coalesce(u.erased_title, r.title), request = coalesce(u.erased_request, r.request)
   FROM unnest(
     @id, @expected, @version, @head_hash, @stage, @escalation_level, @status, @updated_at, @deadline,
-    @decided_at, @ready_at, @paused_ms, @outcome, @cause, @state, @comments, @remarks, @erased_title, @erased_request)
+    @decided_at, @ready_at, @paused_ms, @outcome, @cause, @state, @comments, @remarks, @erased_title, @erased_request, @group_key, @order_at)
     WITH ORDINALITY AS u (id, expected, version, head_hash, stage, escalation_level, status, updated_at, deadline,
-      decided_at, ready_at, paused_ms, outcome, cause, state, comments, remarks, erased_title, erased_request, n)
+      decided_at, ready_at, paused_ms, outcome, cause, state, comments, remarks, erased_title, erased_request, group_key, order_at, n)
   WHERE r.id = u.id AND r.version = u.expected AND ((SELECT accepted FROM verdict))[u.n]
 ),
 ordered AS (

@@ -7,6 +7,7 @@ using Approvals.Application.Journal;
 using Approvals.Domain;
 using Approvals.Storage.Audit;
 using Approvals.Storage.Journal;
+using Approvals.Storage.Starting;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Maintenance;
@@ -112,9 +113,7 @@ public static class ReadModel
             }
         }
 
-        // Old words are no fault while the search index is being rebuilt.
-        var skipsWords = isCheck && await SearchIndexState.IsIncompleteAsync(connection, cancellationToken);
-        var found = await tables.CompareAsync(connection, entries, skipsWords, cancellationToken);
+        var found = await tables.CompareAsync(connection, entries, isCheck, cancellationToken);
         differences.AddRange(found.Select(different => new ReadModelDifference(different.Key.Entry.Id, [.. different])));
         // In parts, because the texts of many large requests together are more than one parameter can hold.
         foreach (var part in isCheck ? [] : found.Select(different => different.Key).Chunk(100))
@@ -131,7 +130,11 @@ public static class ReadModel
 internal sealed class ReadModelTables(SqlDialect dialect)
 {
     /// <summary>The state, with all columns that follow from the journal.</summary>
-    private static readonly EntryTable Requests = EntryTable.Of<PendingEntry>("approval_requests", pending => [pending], entries => entries.Request().State().Remarks());
+    private static readonly EntryTable Requests = EntryTable.Of<PendingEntry>(
+        "approval_requests", pending => [pending], entries => entries.Request().Place().State().Remarks());
+
+    private static readonly EntryTable RequestsWithoutPlace = EntryTable.Of<PendingEntry>(
+        "approval_requests", pending => [pending], entries => entries.Request().State().Remarks());
 
     private static readonly EntryTable[] All =
     [
@@ -143,10 +146,10 @@ internal sealed class ReadModelTables(SqlDialect dialect)
 
     /// <returns>The names of the tables whose rows are not those of the entry, for each entry that has any.</returns>
     public async Task<ILookup<PendingEntry, string>> CompareAsync(
-        DbConnection connection, IReadOnlyList<PendingEntry> entries, bool skipsWords, CancellationToken cancellationToken)
+        DbConnection connection, IReadOnlyList<PendingEntry> entries, bool isCheck, CancellationToken cancellationToken)
     {
         var (ids, found) = (entries.Select(pending => pending.Entry.Id).ToArray(), new List<(PendingEntry Entry, string Table)>());
-        foreach (var table in All.Where(table => !skipsWords || table != EntryTable.Words))
+        foreach (var table in isCheck ? await CheckedTablesAsync(connection, ids, cancellationToken) : All)
         {
             var rows = await connection.QueryAsync(
                 $"{QueryOf(table)} {dialect.In("@ids")}", new { ids },
@@ -194,6 +197,20 @@ internal sealed class ReadModelTables(SqlDialect dialect)
                 """,
                 new { ids, made = RowsParameter.Of(entries.Select(pending => new { pending.Entry.Id, pending.State!.Words })) }, cancellationToken);
         }
+    }
+
+    /// <summary>A check leaves out what a background rebuild has yet to write, because that is no fault.</summary>
+    private async Task<IReadOnlyList<EntryTable>> CheckedTablesAsync(DbConnection connection, Guid[] ids, CancellationToken token)
+    {
+        List<EntryTable> tables = [.. All];
+        if (await SearchIndexState.IsIncompleteAsync(connection, token))
+            tables.Remove(EntryTable.Words);
+        var outdated = await connection.QueryAsync(
+            $"SELECT 1 FROM approval_requests WHERE id {dialect.In("@ids")} AND {GroupPlace.IsOutdated(dialect)} LIMIT 1",
+            new { ids }, _ => true, token);
+        if (outdated.Count > 0)
+            tables[tables.IndexOf(Requests)] = RequestsWithoutPlace;
+        return tables;
     }
 
     /// <summary>A <see cref="DateTime"/> has no form in the JSON for SQLite.</summary>

@@ -50,6 +50,7 @@ internal sealed record Migration(int Version, string Name, string Sql)
             {
                 await RevocationIndex.Index.CreateAsync(connection, cancellationToken);
                 await ListIndexes.CreateAsync(connection, cancellationToken);
+                await GroupPlaceRebuild.CreateIndexesAsync(connection, cancellationToken);
             }
         }
 

@@ -11,6 +11,7 @@ internal sealed class UpgradePlan(SqlDatabase database, ISchema schema, IRebuild
     private static readonly UpgradeStep Search = new(SearchRebuild.Name, IsRebuild: true, ["approval_requests"]);
     private static readonly UpgradeStep Revocations = new(RevocationIndex.Name, IsRebuild: true, ["approval_audit_log"]);
     private static readonly UpgradeStep History = new(ListIndexes.Name, IsRebuild: true, ["approval_requests"]);
+    private static readonly UpgradeStep Places = new(GroupPlaceRebuild.Name, IsRebuild: true, ["approval_requests"]);
 
     private bool IsPostgres => database.Dialect == SqlDialect.Postgres;
 
@@ -26,13 +27,13 @@ internal sealed class UpgradePlan(SqlDatabase database, ISchema schema, IRebuild
         if (missing.Contains(FirstFormat.Name))
         {
             steps.Insert(0, new UpgradeStep(FirstFormat.Name, IsRebuild: false, ["approval_audit_log"]));
-            return IsPostgres ? [.. steps, Revocations, History] : steps;
+            return IsPostgres ? [.. steps, Revocations, History, Places] : steps;
         }
 
         // A new database has no data.
         if (steps.Count == known.Count)
             return [.. steps.Select(step => step with { GrowsWith = [] })];
-        var isRebuilding = (await rebuilds.PendingAsync(cancellationToken)).Any(rebuild => rebuild.Name == SearchRebuild.Name);
+        var rebuilding = (await rebuilds.PendingAsync(cancellationToken)).Select(rebuild => rebuild.Name).ToList();
         return await database.Unlimited.ReadAsync<IReadOnlyList<UpgradeStep>>(
             async connection =>
             {
@@ -43,7 +44,9 @@ internal sealed class UpgradePlan(SqlDatabase database, ISchema schema, IRebuild
                     all.Add(Revocations);
                 if (IsPostgres && await ListIndexes.FindMissingAsync(connection, cancellationToken) is not null)
                     all.Add(History);
-                if (isRebuilding || await HasOldWordsAsync(connection, cancellationToken))
+                if (rebuilding.Contains(Places.Name) || missing.Contains(GroupPlaceRebuild.Migration))
+                    all.Add(Places);
+                if (rebuilding.Contains(Search.Name) || await HasOldWordsAsync(connection, cancellationToken))
                     all.Add(Search);
                 return all;
             },

@@ -3,6 +3,7 @@ using System.Text.Json;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Starting;
+using Approvals.Storage.Keys;
 
 namespace Approvals.Storage.Starting;
 
@@ -18,6 +19,49 @@ internal sealed class StartGroups(SqlDatabase database) : IStartGroups
         var found = await database.Requests.ReadAsync(
             connection => AttachAsync(connection, database.Dialect, [approval], cancellationToken), cancellationToken);
         return found[0].Group;
+    }
+
+    public async Task<IReadOnlyList<Approval>> FindEarlierAsync(Approval approval, CancellationToken cancellationToken)
+    {
+        if (await FindAsync(approval, cancellationToken) is not { } group)
+            return [];
+        var values = new
+        {
+            group.Key,
+            since = group.Newest?.OrderTime ?? DateTimeOffset.UnixEpoch,
+            orderAt = GroupStart.OrderTimeOf(approval),
+            approval.CreatedAt,
+            approval.Id,
+        };
+        var found = await database.Lists.QueryAsync(EarlierSql(database.Dialect), values, ReadIfItCanStart, cancellationToken);
+        return [.. found.OfType<Approval>().Take(IStartGroups.Limit)];
+
+        Approval? ReadIfItCanStart(DbDataReader row)
+        {
+            if (StateRow.TryRestore(row.GetGuid(0), row.GetString(1), row.GetString(2), null, row.TextOrNull(3)) is not { } stored)
+                return null;
+            var earlier = RestoreSql.WithRestore(CollectedDecisions.WithTime(stored, row, 4), row, 5) with { Group = group };
+            return StartRules.CanStillStart(earlier, row.Time(6)) ? earlier : null;
+        }
+    }
+
+    /// <summary>Reads one bounded index range for each status. Requests before the newest start are superseded, so it ends there.</summary>
+    internal static string EarlierSql(SqlDialect dialect)
+    {
+        var candidates = $"{Newest("pending")} UNION ALL {Newest("approved")}";
+        return $"""
+            SELECT r.id, r.request, r.state, r.remarks, {CollectedDecisions.TimeSql}, {RestoreSql.AfterApproval}, clock_timestamp()
+            FROM approval_requests r WHERE r.id {dialect.InQuery(candidates)}
+            ORDER BY r.order_at DESC, r.created_at DESC, r.id DESC
+            """;
+
+        string Newest(string status) => $"""
+            SELECT id FROM (
+              SELECT id FROM approval_requests
+              WHERE group_key = @Key AND {dialect.Either("status COLLATE \"C\"", "status")} = '{status}'
+                AND order_at >= @since AND (order_at, created_at, id) < (@orderAt, @CreatedAt, @Id)
+              ORDER BY order_at DESC, created_at DESC, id DESC LIMIT {IStartGroups.Limit}) {status}
+            """;
     }
 
     /// <summary>The value of the column <c>state</c>.</summary>

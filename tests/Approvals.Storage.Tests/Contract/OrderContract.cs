@@ -1,8 +1,12 @@
 using Approvals.Application.Holds;
 using Approvals.Application.Journal;
+using Approvals.Application.Maintenance;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Reporting;
+using Approvals.Domain.Starting;
+using Approvals.Storage.Maintenance;
+using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -133,13 +137,77 @@ public abstract class OrderContract : CommandContract
         }
     }
 
+    [Fact]
+    public async Task Earlier_requests_are_those_of_the_group_that_can_still_start()
+    {
+        await PendingAsync();
+        await ApprovedAsync();
+        await RunAsync(await ApprovedAsync(), StartOf("a"));
+        var approved = await ApprovedAsync();
+        await RunAsync(await ApprovedAsync(), new ApprovalCommand.Revoke(Some.Operator, "Wrong build"));
+        await RunAsync(await PendingAsync(), Some.Reject(Some.Ann));
+        await ApprovedAsync("staging");
+        var pending = await PendingAsync();
+        var own = await PendingAsync();
+        await PendingAsync();
+
+        (await EarlierAsync(own)).ShouldBe([pending, approved]);
+        (await EarlierAsync(await PendingAsync(concurrency: null))).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Erasure_removes_the_place_in_the_group()
+    {
+        var id = await ApprovedAsync();
+        (await PlacedKeysAsync()).ShouldBe([GroupKey.Of((await LoadAsync(id))!.Request)]);
+
+        await RunAsync(id, new ApprovalCommand.Erase(Some.Operator, "Requested"));
+
+        (await PlacedKeysAsync()).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Rows_that_an_older_version_created_or_erased_are_corrected_in_the_background()
+    {
+        var rebuild = Services.GetServices<IRebuild>().OfType<GroupPlaceRebuild>().Single();
+        var erased = await ApprovedAsync();
+        await RunAsync(erased, new ApprovalCommand.Erase(Some.Operator, "Requested"));
+        var earlier = await ApprovedAsync();
+        var own = await PendingAsync();
+        await ApprovedAsync($"job-{new string('a', 64)}");
+        await ApprovedAsync(concurrency: null);
+        var keys = await PlacedKeysAsync();
+        (await rebuild.PendingAsync(default)).ShouldBeNull();
+        await Database.QueryAsync("UPDATE approval_requests SET group_key = NULL, order_at = NULL");
+        await Database.QueryAsync(
+            $"UPDATE approval_requests SET group_key = 'kept', order_at = created_at WHERE id = {Database.Literal(erased)}");
+        (await rebuild.PendingAsync(default)).ShouldNotBeNull();
+
+        (await rebuild.AdvanceUntilStoppedAsync()).ShouldBe(RebuildStep.Complete);
+
+        (await rebuild.PendingAsync(default)).ShouldBeNull();
+        (await PlacedKeysAsync()).ShouldBe(keys);
+        (await EarlierAsync(own)).ShouldBe([earlier]);
+    }
+
+    private async Task<IReadOnlyList<string?>> PlacedKeysAsync()
+    {
+        var rows = await Database.QueryAsync("SELECT group_key FROM approval_requests WHERE order_at IS NOT NULL ORDER BY id");
+        return [.. rows.Select(row => row[0] as string)];
+    }
+
+    private async Task<IEnumerable<Guid>> EarlierAsync(Guid id) =>
+        (await Services.GetRequiredService<IStartGroups>().FindEarlierAsync((await LoadAsync(id))!, default)).Select(found => found.Id);
+
     private static ApprovalCommand.Start StartOf(string run) => new(Some.Requester, run) { ReportsResult = true };
 
+    private async Task<Guid> ApprovedAsync(string? concurrency = "production") =>
+        (await RunAsync(await PendingAsync(concurrency), Some.Approve(Some.Ann))).Id;
+
     /// <summary>Returns only when the database's clock has moved on, so that the next request is newer.</summary>
-    private async Task<Guid> ApprovedAsync(string? concurrency = "production")
+    private async Task<Guid> PendingAsync(string? concurrency = "production")
     {
         var created = await RunAsync(Guid.CreateVersion7(), Some.Create(Some.Request(min: 1) with { Concurrency = concurrency }));
-        await RunAsync(created.Id, Some.Approve(Some.Ann));
         await Eventually.Async(async () => await NowAsync() > created.CreatedAt);
         return created.Id;
     }

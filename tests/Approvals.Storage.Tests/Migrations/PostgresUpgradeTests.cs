@@ -51,7 +51,8 @@ public sealed class PostgresUpgradeTests : JournalContract
         var plan = Services.GetRequiredService<IUpgradePlan>();
         var steps = await plan.ReadAsync(default);
         steps[0].Name.ShouldBe("replica identity of approval_search_version");
-        steps.Where(step => step.IsRebuild).Select(step => step.Name).ShouldBe(["revocation index", "history index", "search index"]);
+        steps.Where(step => step.IsRebuild).Select(step => step.Name)
+            .ShouldBe(["revocation index", "history index", "concurrency index", "search index"]);
 
         await Schema.PrepareAsync(default);
         await Services.FinishRebuildsAsync();
