@@ -40,6 +40,7 @@ internal sealed class Coverage(bool hasHolds)
         new("excluded owner", Kind.Unpaired, request => request.ExcludesOwner && request.IsApproved),
         new("no overrides", Kind.Unpaired, request => request.ForbidsOverride && request.IsApproved),
         new("own rules", Kind.Unpaired, request => request.Submission.HasOwnRules),
+        new("behind an earlier request", Kind.Unpaired, IsBehindEarlierRequest),
         new("changed policy", Kind.Unpaired, request => request.Policy.Version > 1),
         new("allowance for a waiting request", Kind.Unpaired, request => EndedBy(request, Cause.Allowance) && HasWaited(request)),
         new("mandatory stage approved", Kind.Unpaired, request => IsMandatory(request) && request.IsApproved),
@@ -107,6 +108,9 @@ internal sealed class Coverage(bool hasHolds)
         .Where(second => CanMeet(first.Kind, second.Kind) && CanMeet(second.Kind, first.Kind))
         .Select(second => $"{first.Name} + {second.Name}")
         .Prepend(first.Name));
+
+    private static bool IsBehindEarlierRequest(TrackedRequest request, World world) => world.PeersOf(request)
+        .Any(peer => peer.Submission.Number < request.Submission.Number && peer.Submission.Commit > request.Submission.Commit);
 
     private static bool CanMeet(Kind one, Kind other) => (one, other) is not
         ((Kind.Unpaired, _) or (Kind.Decision, Kind.Decision) or (Kind.Cancellation, not Kind.Any));

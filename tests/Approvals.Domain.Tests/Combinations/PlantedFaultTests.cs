@@ -19,6 +19,7 @@ public sealed class PlantedFaultTests
     [InlineData(PlantedFault.ExemptionReachesEveryRequest, "approved during a freeze")]
     [InlineData(PlantedFault.LiftWakesNothing, "was not released")]
     [InlineData(PlantedFault.ReleaseIsCommittedTwice, "released twice")]
+    [InlineData(PlantedFault.SupersedingIgnoresSource, "replaced by an older commit")]
     public void Invariants_find_each_planted_fault(PlantedFault fault, string expected)
     {
         var violations = Enumerable.Range(0, 500).Select(seed => History.Generate(seed, hasHolds: true, fault).Violation);

@@ -12,7 +12,7 @@ internal static class AllInvariants
     ];
 
     /// <summary>These also check the requests that a step did not change, because a missing change can be the violation.</summary>
-    private static readonly Invariant[] EachStepForAll = [HeldRequests.Check, OneStart.Check];
+    private static readonly Invariant[] EachStepForAll = [HeldRequests.Check, OneStart.Check, CommitsInOrder.Check];
 
     /// <summary>These are too slow to run after every step. Requests reach the end of a history in every status.</summary>
     private static readonly Invariant[] EachHistory = [ViewsAgree.Check, RunScope.Check, SignInAge.Check];

@@ -8,6 +8,8 @@ namespace Approvals.Domain.Tests.Combinations.Simulation;
 /// <param name="hasHolds">True to add freezes, lifts, exemptions, start times and starts.</param>
 internal sealed class Operations(Random random, World world, bool hasHolds = false)
 {
+    private static readonly int?[] Commits = [2, 3, 1, null, 3, 4, 2];
+
     private static readonly Operation[] General =
     [
         new(8, next => next.Submit()),
@@ -120,6 +122,7 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
             OtherStarter = random.OneIn(5) ? random.Pick(Cast.Users) : null,
             Owner = !requester.IsUser && random.OneIn(3) ? random.Pick(Cast.Users) : null,
             Concurrency = random.OneIn(2) ? "production" : null,
+            Commit = NextCommit(),
             HasOwnRules = random.OneIn(8),
             HasOutdatedOutputs = !hasHolds && submitted % 5 == 4,
             StartsInMinutes = hasHolds && random.OneIn(5) ? random.Pick([5, 15, 45]) : null,
@@ -133,11 +136,14 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
     private Step Deploy()
     {
         var requester = Cast.Requesters[random.OneIn(5) ? 1 : 0].Self;
-        var submission = new Submission(++submitted, requester, "deploy", 500) { Concurrency = "production" };
+        var submission = new Submission(++submitted, requester, "deploy", 500) { Concurrency = "production", Commit = NextCommit() };
         planned.Enqueue(() => Command(
             world.Requests[^1], Cast.Operator.Self, "overrides", by => new ApprovalCommand.Override(by, Outcome.Approved, "Outage")));
         return new Step(submission.ToString(), current => current.Submit(submission));
     }
+
+    /// <summary>Builds ask out of order, some for the same commit, and some without a source.</summary>
+    private int? NextCommit() => Commits[(submitted - 1) % Commits.Length];
 
     private Submission InRun(Submission submission) => submission with
     {

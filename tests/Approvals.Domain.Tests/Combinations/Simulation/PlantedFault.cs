@@ -15,4 +15,5 @@ public enum PlantedFault
     ExemptionReachesEveryRequest,
     LiftWakesNothing,
     ReleaseIsCommittedTwice,
+    SupersedingIgnoresSource,
 }

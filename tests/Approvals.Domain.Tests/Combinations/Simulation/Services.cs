@@ -5,6 +5,7 @@ using Approvals.Domain.Creation;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Sources;
 
 namespace Approvals.Domain.Tests.Combinations.Simulation;
 
@@ -116,7 +117,10 @@ internal static class Services
         if (newer.Submission.Concurrency is null || newer.Ledger.Decision?.Outcome == Outcome.Rejected)
             return;
         foreach (var older in world.Requests.Where(older => GroupOf(older.Submission) == GroupOf(newer.Submission)))
-            world.Send(older, new ApprovalCommand.Supersede(newer.Id));
+        {
+            if (!SourceComparison.Of(newer.State, older.State).IsBehind || world.Fault == PlantedFault.SupersedingIgnoresSource)
+                world.Send(older, new ApprovalCommand.Supersede(newer.Id));
+        }
 
         static (Principal, bool, string?) GroupOf(Submission submission) =>
             (submission.Requester, submission.HasOwnRules, submission.Concurrency);

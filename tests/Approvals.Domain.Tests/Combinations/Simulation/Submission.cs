@@ -30,6 +30,9 @@ internal sealed record Submission(int Number, Principal Requester, string Tool, 
 
     public string? Concurrency { get; init; }
 
+    /// <summary>The position of the checked-out commit in a linear history; null if the request has no source.</summary>
+    public int? Commit { get; init; }
+
     public int? StartsInMinutes { get; init; }
 
     /// <summary>True if the request repeats the policy's rules instead of naming the policy.</summary>
@@ -62,6 +65,7 @@ internal sealed record Submission(int Number, Principal Requester, string Tool, 
             Initiator = Initiator?.Text,
             AlsoStartedBy = OtherStarter is null ? null : [OtherStarter.Text],
             Concurrency = Concurrency,
+            Source = Commit is { } head ? SourceAt(head) : null,
             Execution = HasOutdatedOutputs ? new Execution { ChangedFiles = ["model.pt"], ContextHasOutputs = true } : null,
         };
         return !HasOwnRules ? draft with { Policy = policy } : draft with
@@ -86,7 +90,17 @@ internal sealed record Submission(int Number, Principal Requester, string Tool, 
         + (Run is null ? "" : $", in {Run.Name}")
         + (Actor is null ? "" : $", with the {(IsActorKnown ? "known" : "unknown")} actor {Actor}")
         + (Concurrency is null ? "" : $", concurrency {Concurrency}")
+        + (Commit is null ? "" : $", commit {Commit}")
         + (StartsInMinutes is null ? "" : $", to start in {StartsInMinutes} min")
         + (HasOutdatedOutputs ? ", after its files changed" : "")
         + (HasOwnRules ? ", with the policy's rules as its own" : "");
+
+    /// <summary>Some jobs have a shallow clone, and some reach the repository by SSH.</summary>
+    private SourceSpec SourceAt(int head) => new()
+    {
+        Repository = Number % 2 == 0 ? "https://github.com/acme/shop" : "git@github.com:acme/shop.git",
+        Commits = Enumerable.Range(1, head).Reverse().Take(Number % 3 == 0 ? 1 : head)
+            .Select(commit => new CommitSpec { Id = $"{commit:x40}", Subject = $"Change {commit}", At = $"2020-01-01T00:{commit:00}:00Z" })
+            .ToList(),
+    };
 }
