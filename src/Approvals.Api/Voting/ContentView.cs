@@ -17,6 +17,10 @@ public sealed record ContentView(IReadOnlyList<string> Warnings, IReadOnlyList<s
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? HasForm { get; init; }
 
+    /// <summary>Omitted if the request has no source.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ChangesView? Changes { get; init; }
+
     public static ContentView Of(RequestContent content) => new(
         [.. content.Warnings],
         [.. ValuesOf(content).Select(value => $"{value.Name}: {value.Text}")],

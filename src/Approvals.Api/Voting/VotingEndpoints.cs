@@ -61,7 +61,8 @@ internal static class VotingEndpoints
     }
 
     private static async Task<Results<JsonAnswer<ContentView>, Problem>> ContentAsync(
-        ReadRequest request, IApprovalReader reader, [FromServices] RequestNoticeReader reading, [FromServices] DeadlineForecasts forecasts)
+        ReadRequest request, IApprovalReader reader, [FromServices] RequestNoticeReader reading, [FromServices] DeadlineForecasts forecasts,
+        [FromServices] ShippedChangesReader shipped)
     {
         if (await request.FindAsync(reader) is not { } approval)
             return Problems.NotFound;
@@ -71,7 +72,8 @@ internal static class VotingEndpoints
         var atDeadline = SilenceRule.AppliesTo(approval)
             ? new RequestSummary(approval, approval.UpdatedAt).AtDeadline(await forecasts.FindAsync(approval, aborted)).ToString()
             : null;
-        return JsonAnswer.Of(content with { AtDeadline = atDeadline });
+        var changes = await shipped.ReadAsync(approval, aborted);
+        return JsonAnswer.Of(content with { AtDeadline = atDeadline, Changes = changes is null ? null : ChangesView.Of(changes) });
     }
 
     private static Task<Results<ApprovalAnswer, Problem>> Approve(CommandRequest<ApproveBody> request, HttpCommands commands) =>

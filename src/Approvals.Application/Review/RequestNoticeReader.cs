@@ -12,7 +12,8 @@ namespace Approvals.Application.Review;
 /// Reads what has happened around a pending request. Every place with an Approve button shows the result. All methods throw
 /// <see cref="Journal.JournalUnavailableException"/> if the database is unavailable.
 /// </summary>
-public sealed class RequestNoticeReader(IRelatedRequests requests, IDisplayNames displayNames, IStartGroups? groups = null)
+public sealed class RequestNoticeReader(
+    IRelatedRequests requests, IDisplayNames displayNames, ShippedChangesReader changes, IStartGroups? groups = null)
 {
     /// <param name="reader">Null for a reader who may see no other request.</param>
     public Task<IReadOnlyList<RequestNotice>> ReadAsync(Approval approval, Caller? reader, CancellationToken cancellationToken)
@@ -61,6 +62,7 @@ public sealed class RequestNoticeReader(IRelatedRequests requests, IDisplayNames
         var names = ShownNames.WholeOf(named, fullNames);
         var group = groups is null ? null : await groups.FindAsync(approval, token);
         var order = OrderNotices.Of(approval with { Group = group });
-        return [.. restore, .. order, .. notices.List(departed, names, token), .. remarks.List(names)];
+        var goingBack = (await changes.ReadAsync(approval, token))?.Warnings ?? [];
+        return [.. restore, .. goingBack, .. order, .. notices.List(departed, names, token), .. remarks.List(names)];
     }
 }

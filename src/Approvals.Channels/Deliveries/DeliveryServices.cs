@@ -22,7 +22,7 @@ public static class DeliveryServices
         services.AddSingleton<ChannelDirectory>();
         services.AddSingleton(provider =>
             new DeliveryPlanner(provider.GetRequiredService<ChannelDirectory>()) { MaxGroupRecipients = options.MaxGroupRecipients });
-        services.AddSingleton<MemberRecipients>().AddSingleton<RequestNoticeReader>();
+        services.AddSingleton<MemberRecipients>().AddSingleton<RequestNoticeReader>().AddSingleton<ShippedChangesReader>();
         services.AddSingleton<AbsentVoters>();
         services.AddSingleton<AbsenceChanges>();
         services.AddSingleton<PendingDelegations>().AddSingleton<PendingSupersessions>();

@@ -6,6 +6,7 @@ using Approvals.Domain.Holds;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Preferences;
 using Approvals.Facts.Notices;
+using Approvals.Facts.Sources;
 
 namespace Approvals.Channels.Slack;
 
@@ -72,7 +73,7 @@ internal static class SlackDialog
 
     private static string LabelOf(Verdict verdict) => verdict == Verdict.Reject ? "Reject" : "Approve";
 
-    private static JsonObject TitleOf(Approval approval) => Section(SlackText.Of(Credentials.Mask(approval.Request.Title), MaxSection));
+    private static JsonObject TitleOf(Approval approval) => Section(SlackText.Of(SourceText.HeadingOf(approval.Request), MaxSection));
 
     private static JsonObject Section(string escaped) => new() { ["type"] = "section", ["text"] = Plain(escaped) };
 

@@ -78,13 +78,13 @@ public static class SearchWords
     };
 
     /// <summary>
-    /// The words that are stored for an approval: those of its title, workflow, job, tags, link, policy, requester, initiator, highlighted values,
-    /// form numbers and description. Its id is not among them, because the database has an index on it already (<see cref="IdIn"/>).
+    /// The words that are stored for an approval: those of its title, workflow, job, tags, link, policy, requester, initiator, commit,
+    /// highlighted values, form numbers and description. The database already has an index on its ID (<see cref="IdIn"/>).
     /// </summary>
     public static IReadOnlyList<string> Of(ApprovalRequest request) => Of(
         [
             request.Title, request.WorkflowId, request.JobId, .. request.Tags.Select(tag => $"{tag.Key}:{tag.Value}"), request.Link, request.Policy?.Name,
-            .. HighlightedValues(request), .. FormNumbers(request), request.Description,
+            .. ShippedChange(request), .. HighlightedValues(request), .. FormNumbers(request), request.Description,
         ],
         request.Initiator is { } initiator ? [request.Requester.Name, initiator.Name] : [request.Requester.Name]);
 
@@ -96,6 +96,10 @@ public static class SearchWords
 
     /// <summary>True if the word can be the end of an ID, as the CLI shows it.</summary>
     public static bool IsShortId(string word) => word.Length is >= 8 and <= 12 && word.All(char.IsAsciiHexDigit);
+
+    /// <summary>The deployments of a pipeline share a title, so people search for the service or the subject.</summary>
+    private static IEnumerable<string?> ShippedChange(ApprovalRequest request) =>
+        request.Source is { Head: var head } ? [request.Concurrency, Credentials.Mask(head.Subject ?? ""), head.Id] : [];
 
     private static IEnumerable<string> HighlightedValues(ApprovalRequest request)
     {

@@ -30,6 +30,12 @@ public sealed record StartGroup(string Key)
         return other?.IsNewerThan(GroupStart.Of(approval, run ?? "")) == true ? other.Id : null;
     }
 
+    /// <summary>True if another run has started a newer request. The group then no longer knows what ran before this one.</summary>
+    public bool HasStartAfter(Approval approval) => SuccessorOf(approval, RunOf(approval)) is not null;
+
+    /// <summary>The last start of any other run than the approval's own; null if there is none.</summary>
+    public GroupStart? StartBefore(Approval approval) => Newest?.Run == RunOf(approval) ? NewestOfOtherRun : Newest;
+
     /// <summary>The request with which another run holds the group; null if there is none.</summary>
     /// <param name="run">The run that asks; null if it is unknown.</param>
     public RunInProgress? RunningBeside(string? run) => Running.FirstOrDefault(running => running.Run != run);
@@ -51,4 +57,6 @@ public sealed record StartGroup(string Key)
             return this;
         return this with { Newest = start, NewestOfOtherRun = Newest?.Run == start.Run ? NewestOfOtherRun : Newest };
     }
+
+    private string? RunOf(Approval approval) => Newest?.Id == approval.Id ? Newest.Run : (approval as Approval.Decided)?.CollectedBy;
 }

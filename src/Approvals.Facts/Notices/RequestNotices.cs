@@ -2,6 +2,7 @@ using Approvals.Common.Json;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Reporting;
+using Approvals.Domain.Sources;
 using Approvals.Facts.Summary;
 
 namespace Approvals.Facts.Notices;
@@ -155,6 +156,7 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     {
         var newer = Known.Where(other => other.Id.CompareTo(approval.Id) > 0 && IsSameJob(other) && IsSuccessor(other))
             .Where(other => other is Approval.Pending || IsApproved(other))
+            .Where(other => !SourceComparison.Of(other, approval).IsBehind)
             .MaxBy(other => (IsApproved(other), other.Id));
         if (newer is null)
             return null;

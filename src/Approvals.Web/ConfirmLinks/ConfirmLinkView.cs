@@ -3,6 +3,7 @@ using Approvals.Common.Text;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Silence;
+using Approvals.Facts.Sources;
 using Approvals.Facts.Summary;
 using Approvals.Http.Errors;
 using Approvals.Web.Components;
@@ -79,7 +80,8 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
         var deadline = summary.NeedsVotes && approval.Deadline is { } end
             ? Sentence.Of($" If nobody decides within {DisplayText.Left(end, now)}, the request is {outcome}.")
             : null;
-        return new(200, Credentials.Mask(approval.Request.Title), $"You're voting as {names.Text(caller.Name)}. Your vote isn't recorded until you click a button on this page.")
+        var explanation = $"You're voting as {names.Text(caller.Name)}. Your vote isn't recorded until you click a button on this page.";
+        return new(200, SourceText.HeadingOf(approval.Request), explanation)
         {
             Approval = approval,
             Address = AddressOf(approval),

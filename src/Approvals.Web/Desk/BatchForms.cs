@@ -10,6 +10,7 @@ using Approvals.Domain.Participants;
 using Approvals.Domain.Requests;
 using Approvals.Facts.Notices;
 using Approvals.Facts.Offers;
+using Approvals.Facts.Sources;
 using Approvals.Http.Answers;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
@@ -145,6 +146,7 @@ internal static class BatchForms
             var item = new BatchItem(context.DatabaseClock().ViewOf(approval), $"{entry.Id}:{entry.Revision}", Warning: null)
             {
                 Starters = approval is Approval.Pending ? StartersView.SummaryOf(approval.Request) : null,
+                Change = SourceText.ChangeOf(approval.Request),
                 State = context.DatabaseClock().SummaryOf(approval),
                 Summary = RowSummary.Of(approval.Request, context.RequestAborted),
                 Obstacle = leftOut.Contains(entry.Id, StringComparer.Ordinal) ? ReviewIndividually : null,

@@ -19,6 +19,9 @@ public sealed record BatchItem(ApprovalView View, string Ticket, string? Warning
     /// <inheritdoc cref="ShownRequest.BlockingNotices"/>
     public IReadOnlyList<string> BlockingNotices { get; init; } = [];
 
+    /// <summary>The service and subject of a request with a source; otherwise null.</summary>
+    public string? Change { get; init; }
+
     public required RequestSummary State { get; init; }
 
     /// <summary>Says who is excluded from voting; null if the request names no starters.</summary>

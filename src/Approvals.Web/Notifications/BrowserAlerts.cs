@@ -6,6 +6,7 @@ using Approvals.Common.Text;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Facts.Sources;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
 
@@ -34,7 +35,7 @@ internal static class BrowserAlerts
 
     private static Alert AlertOf(Approval approval, ShownNames names) => new(
         $"{approval.Id}:{approval.Stage}",
-        SafeText.Line(Credentials.Mask(approval.Request.Title)),
+        SafeText.Line(SourceText.HeadingOf(approval.Request)),
         $"{names.Text(approval.Request.Requester)} needs your approval.",
         $"/approvals/{approval.Id}");
 

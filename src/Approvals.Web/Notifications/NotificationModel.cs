@@ -6,6 +6,7 @@ using Approvals.Domain;
 using Approvals.Domain.Inputs;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Facts.Sources;
 using Approvals.Facts.Summary;
 using Approvals.Http.Queries;
 
@@ -22,8 +23,8 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
     /// <summary>Values in the address that cannot be read.</summary>
     public IReadOnlyList<InvalidQueryValue> InvalidValues { get; init; } = [];
 
-    /// <summary>The decisions that the notifications are about, by approval. One that cannot be read is missing.</summary>
-    public IReadOnlyDictionary<Guid, Approval.Decided> Decisions { get; init; } = new Dictionary<Guid, Approval.Decided>();
+    /// <summary>The requests that the notifications are about, by ID. A request that cannot be read is missing.</summary>
+    public IReadOnlyDictionary<Guid, Approval> Requests { get; init; } = new Dictionary<Guid, Approval>();
 
     /// <summary>The events that caused the notifications, by notification id.</summary>
     public IReadOnlyDictionary<Guid, RecordedEvent> Events { get; init; } = new Dictionary<Guid, RecordedEvent>();
@@ -32,6 +33,10 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
     public IReadOnlyList<InAppAnnouncement> Announcements { get; init; } = [];
 
     public bool AnyUnread => Items.Any(notification => notification.ReadAt is null);
+
+    public string HeadingOf(InAppNotification notification) => Requests.TryGetValue(notification.ApprovalId, out var approval)
+        ? SourceText.HeadingOf(approval.Request)
+        : Credentials.Mask(notification.Title);
 
     /// <summary>The subject of the sentence that <see cref="TextOf(InAppNotification, ShownNames)"/> completes, or null.</summary>
     public Principal? ActorOf(InAppNotification notification, ShownNames names) =>
@@ -97,5 +102,5 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
     };
 
     private Approval.Decided? DecisionOf(InAppNotification notification) =>
-        notification.Event == "decided" ? Decisions.GetValueOrDefault(notification.ApprovalId) : null;
+        notification.Event == "decided" ? Requests.GetValueOrDefault(notification.ApprovalId) as Approval.Decided : null;
 }

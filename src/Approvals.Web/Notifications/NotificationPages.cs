@@ -61,7 +61,7 @@ internal static class NotificationPages
             Announcements = query.After is null ? await AnnouncementsAsync(context, query.UnreadOnly) : [],
             Cursor = query.After is null ? null : context.Request.Query["cursor"].ToString(),
             Events = (await Part.TryAsync(events.FindAsync([.. items.Select(item => item.Id)], context.RequestAborted))).Value ?? new Dictionary<Guid, RecordedEvent>(),
-            Decisions = (await Part.TryAsync(DecisionsAsync(items, context.Person(), reader, context.RequestAborted))).Value ?? new Dictionary<Guid, Approval.Decided>(),
+            Requests = (await Part.TryAsync(RequestsAsync(items, context.Person(), reader, context.RequestAborted))).Value ?? [],
         });
     }
 
@@ -89,15 +89,17 @@ internal static class NotificationPages
             await announcements.MarkReadAsync(context.Person(), change, context.RequestAborted);
     }
 
-    /// <summary>The decisions are read now, because a notification does not contain them, and an erasure would miss names in it.</summary>
-    private static async Task<IReadOnlyDictionary<Guid, Approval.Decided>> DecisionsAsync(
+    /// <summary>A notification contains no decision or commit subject, because an erasure would miss them there.</summary>
+    private static async Task<Dictionary<Guid, Approval>> RequestsAsync(
         IReadOnlyList<InAppNotification> items, Caller person, IApprovalReader reader, CancellationToken aborted)
     {
-        var ids = items.Where(notification => notification.Event == "decided").Select(notification => notification.ApprovalId).Distinct().ToList();
+        var ids = items.Select(notification => notification.ApprovalId).Distinct().ToList();
         if (ids.Count == 0)
-            return new Dictionary<Guid, Approval.Decided>();
+            return [];
+        var filter = new PendingFilter { Limit = ids.Count, Only = ids, Sort = PendingSort.Created };
+        var pending = await reader.PendingAsync(person, filter, aborted);
         var decided = await reader.HistoryAsync(person, new HistoryFilter { Limit = ids.Count, Only = ids }, aborted);
-        return decided.Items.OfType<Approval.Decided>().ToDictionary(approval => approval.Id);
+        return decided.Items.UnionBy(pending.Items, approval => approval.Id).ToDictionary(approval => approval.Id);
     }
 
     private static async Task<IResult> Read(HttpContext context, string id, INotificationStore notifications) =>

@@ -5,6 +5,7 @@ using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Silence;
 using Approvals.Facts.Notices;
+using Approvals.Facts.Sources;
 using Approvals.Facts.Summary;
 using Approvals.Web.Allowances;
 using Approvals.Web.ArtifactReview;
@@ -38,6 +39,9 @@ public sealed record ReviewModel
 
     /// <summary>What has happened around the request.</summary>
     public Part<IReadOnlyList<RequestNotice>> Notices { get; init; } = new([], IsThere: true);
+
+    /// <summary>What the request ships; null if it has no source.</summary>
+    public ShippedChanges? Changes { get; init; }
 
     /// <summary>What the deadline would do if nothing changed. Null if the timeout action differs, or the read failed.</summary>
     public SilenceOutcome? Forecast { get; init; }

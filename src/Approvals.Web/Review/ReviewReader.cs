@@ -14,6 +14,7 @@ using Approvals.Domain;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Facts.Sources;
 using Approvals.Web.Components;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
@@ -24,7 +25,7 @@ namespace Approvals.Web.Review;
 internal sealed class ReviewReader(
     IApprovalReader approvals, IEarlierApprovals earlier, IDeliveryLog deliveries, NameCheck check, PersonDirectory directory, AllowanceService allowances,
     StrandedRequests stranded, MinimumPolicy minimum, IProposalStore proposals, DatabaseClock clock, TimeProvider time,
-    RequestNoticeReader notices, AccessCache access, DeadlineForecasts forecasts, NamedPolicyService policies)
+    RequestNoticeReader notices, AccessCache access, DeadlineForecasts forecasts, NamedPolicyService policies, ShippedChangesReader changes)
 {
     private const int MostReplaceable = 50;
 
@@ -59,6 +60,7 @@ internal sealed class ReviewReader(
             Journal = await journal,
             Before = await before,
             Notices = await around,
+            Changes = await ChangesOfAsync(approval, context),
             Forecast = await forecasts.FindAsync(approval, context.RequestAborted),
             Absences = access.GetOutOfOffice().AbsencesIn(approval, Now),
             Deliveries = await deliveryRecords,
@@ -95,6 +97,15 @@ internal sealed class ReviewReader(
         return await check.IsUnknownUserAsync(person, context.RequestAborted)
             ? new ReviewModel.Outcome($"No one has signed in as {person.Name}. If the name is correct, submit again.", IsFault: true) { AsksAboutName = true }
             : null;
+    }
+
+    /// <summary>If the other requests cannot be read, the page still shows the request's own commit.</summary>
+    private async Task<ShippedChanges?> ChangesOfAsync(Approval approval, HttpContext context)
+    {
+        if (approval.Request.Source is null)
+            return null;
+        var read = await Part.TryAsync(changes.ReadAsync(approval, context.RequestAborted));
+        return read.Value ?? new ShippedChanges(approval, lastRun: null, earlier: []);
     }
 
     private async Task<ProposalModel?> ProposalOfAsync(Approval approval, HttpContext context)

@@ -109,6 +109,15 @@ ContentView:
     artifacts: The text of each command, plan, diff or list. The first line of each entry is a heading.
     atDeadline: A forecast of the result at the deadline if nothing changes. Null unless the request is pending and approves on timeout.
     hasForm: True if `values` uses the labels and formats of a request form. Otherwise absent.
+    changes: What the request ships. Absent if the request has no `source`.
+
+ChangesView:
+  description: The commits that a request ships, compared with the last run of its concurrency group.
+  fields:
+    summary: How the commits relate to the last run. Null if there is nothing to compare, or if `warning` says it for a pending request.
+    commits: The request's commit, followed by the others since the last run. Secrets in subjects are masked.
+    compareUrl: The page on which the code hosting platform compares the two commits. Null if the platform or the order is unknown.
+    warning: Names the newer commit if the request goes back. Otherwise null.
 
 DelegateBody:
   description: The parameters for delegating your vote. You cannot vote until you revoke the delegation.

@@ -11,6 +11,7 @@ using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Silence;
 using Approvals.Facts.Offers;
+using Approvals.Facts.Sources;
 
 namespace Approvals.Channels.Templates.Model;
 
@@ -117,6 +118,7 @@ public static class MessageModel
             ["happening"] = EventSentence.Of(item, names),
             ["asks"] = IsVoteRequest(item),
             ["title"] = Credentials.Mask(item.Approval.Request.Title),
+            ["heading"] = SourceText.HeadingOf(item.Approval.Request),
             ["warning"] = IsVoteRequest(item) ? RequestWarnings.Of(item.Approval.Request, cancellationToken) : null,
             ["progressLine"] = ProgressLine.Of(item, names),
             ["link"] = item.CanOpen ? link(item.ApprovalId) : null,
@@ -218,6 +220,7 @@ internal static class ApprovalModel
             ["revision"] = approval.Revision,
             ["status"] = ApprovalView.StatusOf(approval).ToString().ToLowerInvariant(),
             ["title"] = MessageVerification.TitleOf(request.Title),
+            ["heading"] = SourceText.AppendChange(MessageVerification.TitleOf(request.Title), request),
             ["description"] = string.IsNullOrWhiteSpace(request.Description) ? null : Credentials.Mask(request.Description).TrimEnd().TrimStart('\r', '\n'),
             ["descriptionLimit"] = Math.Max(StartOfDescription, content.Description.Length <= limit.Characters ? limit.Characters : 0),
             ["requester"] = names.Text(request.Requester),

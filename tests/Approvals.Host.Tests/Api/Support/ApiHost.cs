@@ -66,7 +66,7 @@ public sealed class ApiHost : IDisposable
         builder.Services.AddSingleton<IKeyCreators, NoKeyCreators>();
         builder.Services.AddSingleton(new ApproverDirectory(members: null!, managers: null!, departures: null!, persons: null!));
         builder.Services.AddSingleton(new NamesakeFinder(members: null!));
-        builder.Services.AddSingleton(new RequestNoticeReader(requests: null!, displayNames: null!));
+        builder.Services.AddSingleton(new RequestNoticeReader(requests: null!, displayNames: null!, changes: null!));
         builder.Services.Configure<OpenApiOptions>("v1", options => options.AddDocumentTransformer((_, _, _) =>
         {
             Interlocked.Increment(ref generatedDocuments);

@@ -1,0 +1,94 @@
+using Approvals.Host.Tests.Support;
+
+namespace Approvals.Host.Tests.Offers;
+
+// Every place says what a deployment ships, and warns if it goes back.
+public sealed partial class ApproveConformanceTests
+{
+    [Fact]
+    public async Task Service_and_subject_identify_a_deployment_everywhere()
+    {
+        await DeployAsync(await AskToShipAsync("shop-named", Sources.At(1)));
+
+        var id = await AskToShipAsync("shop-named", Sources.At(3, subject: "Skip <3-D> Secure"));
+
+        foreach (var place in ApprovePlaces.All)
+        {
+            var output = await places.ReadAsync(place, id);
+            System.Net.WebUtility.HtmlDecode(output.Text).ShouldContain("shop-named: Skip <3-D> Secure", customMessage: place);
+            output.OffersApprove.ShouldBeTrue(place);
+        }
+
+        (await places.ReadPageAsync("/")).ShouldContain("shop-named: Skip <3-D> Secure");
+        var page = await places.ReadPageAsync("/approvals/" + id);
+        page.ShouldContain("2 commits since the last run (c1c1c1c).");
+        page.ShouldContain("Change 2");
+        page.ShouldNotContain(Sources.IdOf(3));
+        var comparison = $"https://github.com/acme/shop/compare/{Sources.IdOf(1)}...{Sources.IdOf(3)}";
+        (await places.ReadHtmlAsync("/approvals/" + id)).ShouldContain($"href=\"{comparison}\"");
+        await places.VoteAsync(id, "approve", new { });
+        (await places.ReadPageAsync("/history?q=Secure")).ShouldContain("shop-named: Skip <3-D> Secure");
+    }
+
+    [Fact]
+    public async Task Longest_subject_is_masked_and_keeps_Approve()
+    {
+        const string Secret = "ghp_0123456789abcdefghijABCDEFGHIJ012345";
+        var subject = $"Rotate {Secret} \u202e ".PadRight(300, '&');
+
+        var id = await AskToShipAsync("shop-masked", Sources.At(30, subject: subject));
+
+        List<string> texts = [await places.ReadHtmlAsync("/approvals/" + id), await places.ReadHtmlAsync($"/api/approvals/{id}/content")];
+        foreach (var place in ApprovePlaces.All)
+        {
+            var output = await places.ReadAsync(place, id);
+            output.OffersApprove.ShouldBeTrue(place);
+            texts.Add(output.Text);
+        }
+
+        texts.ShouldAllBe(text => text.Contains("Rotate") && !text.Contains(Secret) && !text.Contains('\u202e'));
+    }
+
+    [Theory]
+    [InlineData(30)]
+    [InlineData(1)]
+    public async Task Retry_of_an_old_job_warns_that_it_goes_back(int depth)
+    {
+        var service = $"shop-retry-{depth}";
+        await DeployAsync(await AskToShipAsync(service, Sources.At(2, depth)));
+
+        var retry = await AskToShipAsync(service, Sources.At(1, depth, repository: "git@github.com:acme/shop"));
+
+        await ShouldShowAsync(retry, "This request goes back from commit c2c2c2c", "and ran last.");
+        (await places.ReadAsync(ApprovePlaces.Bulk, retry)).OffersApprove.ShouldBeFalse();
+        await DeployAsync(retry);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Slow_build_warns_of_the_newer_commit_that_can_still_start(bool isApproved)
+    {
+        var service = $"shop-slow-{isApproved}";
+        var newer = await AskToShipAsync(service, Sources.At(2));
+        if (isApproved)
+            await places.VoteAsync(newer, "approve", new { });
+
+        var slow = await AskToShipAsync(service, Sources.At(1));
+
+        await ShouldShowAsync(slow, "This request goes back from commit c2c2c2c", "can still start");
+        (await places.ReadPageAsync("/approvals/" + newer)).ShouldNotContain("A newer request");
+    }
+
+    private Task<string> AskToShipAsync(string concurrency, object source)
+    {
+        var context = new { command = "./deploy.sh", run = Guid.NewGuid() };
+        return places.CreateAsAsync(Job, new { title = "./deploy.sh", approvers = Ann, workflowId = concurrency, concurrency, context, source });
+    }
+
+    private async Task DeployAsync(string id)
+    {
+        await places.VoteAsync(id, "approve", new { });
+        await places.ActAsAsync(Job, id, "collect", new { });
+    }
+}
