@@ -15,7 +15,8 @@ RUN dotnet publish src/Approvals.Host -c Release -a $TARGETARCH -p:AheadOfTime=c
 # The CLI that the server hands out at /download. ReadyToRun needs no native toolchain.
 RUN rid=linux-$(echo "$TARGETARCH" | sed s/amd64/x64/) \
   && dotnet publish src/Approvals.Cli -c Release -r "$rid" --self-contained -p:PublishSingleFile=true -p:PublishReadyToRun=true \
-    -p:PublishTrimmed=true -p:DisableTransitiveFrameworkReferenceDownloads=true -p:DebugType=none -p:RunAnalyzers=false -o /cli --nologo \
+    -p:PublishTrimmed=true -p:EnableCompressionInSingleFile=true -p:DisableTransitiveFrameworkReferenceDownloads=true \
+    -p:DebugType=none -p:RunAnalyzers=false -o /cli --nologo \
   && install -D -m 755 /cli/approvals "/app/cli/approvals-$rid"
 
 # The platform is said because buildah would go on with that of the first stage.
