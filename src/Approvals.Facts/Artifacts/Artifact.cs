@@ -58,8 +58,8 @@ public sealed record Artifact(ArtifactKind Kind, IReadOnlyList<ArtifactBlock> Bl
         _ => Kind.ToString(),
     };
 
-    /// <summary>The size of the displayed text, such as <c>12 lines, 340 characters</c>.</summary>
-    public string Size => $"{Quantity.Of(Blocks.Sum(block => block.Lines), "line")}, {Quantity.Of(Blocks.Sum(block => block.Length), "character")}";
+    /// <summary>Such as <c>12 lines, 340 characters</c>. A text or file is measured as it was sent, not as it is laid out.</summary>
+    public string Size => TextSize.Sum([.. Blocks.Select(block => block.SentSize ?? new TextSize(block.Lines, block.Length))]).ToString();
 
     /// <summary>Says how many blocks an excerpt leaves out; null if it has all of them.</summary>
     public string? Omission => OmittedBlocks == 0 ? null : Quantity.Of(OmittedBlocks, "more section") + " not shown";
@@ -70,6 +70,10 @@ public sealed record Artifact(ArtifactKind Kind, IReadOnlyList<ArtifactBlock> Bl
     /// <summary>An artifact that shows any value without interpreting it.</summary>
     public static Artifact Verbatim(JsonElement value) =>
         value.AsString() is { } text ? Verbatim(ArtifactKind.Text, text) : Verbatim(ArtifactKind.Json, EmbeddedJson.LayOut(value));
+
+    /// <summary>Records the size of the text that the blocks display. The first block has all of it, so that sizes can be added.</summary>
+    internal Artifact ReadFrom(string text) =>
+        this with { Blocks = [.. Blocks.Select((block, index) => block with { SentSize = TextSize.Of(index == 0 ? text : "") })] };
 
     /// <summary>The blocks of this artifact as part of a larger one, under the given name.</summary>
     internal IEnumerable<ArtifactBlock> BlocksNamed(string name) =>

@@ -19,6 +19,9 @@ public sealed record ArtifactBlock(IReadOnlyList<ArtifactSpan> Spans)
     /// <summary>The number of characters that an excerpt leaves out at the end of the block.</summary>
     public int OmittedCharacters { get; init; }
 
+    /// <summary>The size of the text that the requester sent for this block; null if the block was not read from a text.</summary>
+    internal TextSize? SentSize { get; init; }
+
     public string Text => string.Concat(Spans.Select(span => span.Text));
 
     public int Length => Spans.Sum(span => span.Text.Length);

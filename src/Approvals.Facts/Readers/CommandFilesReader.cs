@@ -102,7 +102,7 @@ internal static class CommandFilesReader
         if (content.AsString() is null)
         {
             var note = new ArtifactSpan(SpanKind.Comment, $"Not shown: {file.Member("notShown").GetString()}");
-            return new Artifact(ArtifactKind.Text, [new ArtifactBlock([note])]);
+            return new Artifact(ArtifactKind.Text, [new ArtifactBlock([note])]).ReadFrom("");
         }
 
         // Everything that a command reads can be code, so no character is removed from it.

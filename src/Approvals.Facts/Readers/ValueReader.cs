@@ -42,17 +42,22 @@ internal static class ValueReader
             return artifact;
         }
 
-        var list = ListReader.Read(origin, json, cancellationToken);
+        var list = ListReader.Read(origin, json, cancellationToken).ReadFrom(text);
         return list with { Notes = [.. list.Notes, "Sent as a string of JSON"] };
     }
 
     /// <summary>Reads a value, but does not look for lists inside a string.</summary>
     /// <inheritdoc cref="Read"/>
-    public static Artifact? ReadPart(ValueOrigin origin, JsonElement value, CancellationToken cancellationToken) =>
-        !MemberNames.IsCommand(origin.Name) && EmbeddedJson.Open(value) is { } json && (value.IsContainer() || PlanReader.IsPlan(json))
-        && ReadObject(json, cancellationToken) is { } known
-            ? known
-            : ReadVerbatim(origin, value, cancellationToken);
+    public static Artifact? ReadPart(ValueOrigin origin, JsonElement value, CancellationToken cancellationToken)
+    {
+        if (!MemberNames.IsCommand(origin.Name) && EmbeddedJson.Open(value) is { } json && (value.IsContainer() || PlanReader.IsPlan(json))
+            && ReadObject(json, cancellationToken) is { } known)
+        {
+            return value.AsString() is { } text ? known.ReadFrom(text) : known;
+        }
+
+        return ReadVerbatim(origin, value, cancellationToken);
+    }
 
     /// <summary>Reads a value in the formats that show all of its text.</summary>
     /// <inheritdoc cref="Read"/>
@@ -76,9 +81,9 @@ internal static class ValueReader
         var plain = TerminalOutput.WithoutCodes(origin, text);
         var artifact = ReadPlainString(origin, plain, cancellationToken);
         if (plain.Length == text.Length)
-            return artifact;
+            return artifact?.ReadFrom(text);
         artifact ??= Artifact.Verbatim(ArtifactKind.Text, plain);
-        return artifact with { Notes = [.. artifact.Notes, TerminalOutput.Note] };
+        return artifact.ReadFrom(text) with { Notes = [.. artifact.Notes, TerminalOutput.Note] };
     }
 
     private static Artifact? ReadPlainString(ValueOrigin origin, string text, CancellationToken cancellationToken)
