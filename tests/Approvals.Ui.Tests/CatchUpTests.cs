@@ -173,7 +173,7 @@ public sealed class CatchUpTests(BrowserTestSite site, ITestOutputHelper output)
         await Expect(ivo.Question).ToHaveCountAsync(0);
         await Expect(request.Locator("[data-review]")).ToHaveAttributeAsync("data-status", "cancelled");
         await Expect(request.Locator("#comment-text")).ToHaveValueAsync("a remark");
-        await Expect(request.Locator("#decision-title")).ToHaveTextAsync("Cancelled");
+        await Expect(request.Locator("[data-decided]")).ToContainTextAsync("Cancelled by");
         await Expect(ivo.Page.Locator($"#c-{id}")).ToHaveAttributeAsync("data-status", "cancelled");
     }
 
@@ -195,7 +195,7 @@ public sealed class CatchUpTests(BrowserTestSite site, ITestOutputHelper output)
             await jon.Comment.FillAsync("my reason");
             await changeElsewhere();
             await jon.Button("Confirm").ClickAsync();
-            await Expect(review.Locator("#decision-title")).ToHaveTextAsync(says);
+            await Expect(review.Locator("[data-decided], .bar #decision-title")).ToContainTextAsync(says);
             await Expect(review.Locator("form.decide")).ToHaveCountAsync(0);
             await Expect(review.GetByRole(AriaRole.Alert)).ToBeVisibleAsync();
             await Expect(review).ToContainTextAsync("my reason");

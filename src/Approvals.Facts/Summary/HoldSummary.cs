@@ -39,14 +39,34 @@ public sealed class HoldSummary
 
         var text = OfFreeze(rejection, writeTime);
         // The start time is named even when a freeze ends later, because a freeze can be lifted.
-        return approval.Request switch
-        {
-            _ when isStartTimeShown => text,
-            { NotBefore: { } start, WindowEnd: { } end } => $"{text} Its start window is {writeTime(start)} to {writeTime(end)}.",
-            { NotBefore: { } start } => $"{text} Its start time is {writeTime(start)}.",
-            _ => text,
-        };
+        return isStartTimeShown ? text : $"{text} {StartTime(writeTime)}".TrimEnd();
     }
+
+    /// <summary>Describes only the hold, so that a list can state it once for all requests that share it.</summary>
+    /// <returns>The words that follow "on hold"; null if the request has been decided.</returns>
+    public string? SharedText(Func<DateTimeOffset, string> writeTime)
+    {
+        if (approval is Approval.Decided)
+            return null;
+        return IsFreeze
+            ? $"until {EndOfFreeze(writeTime)}. An operator can lift the freeze or exempt a request at any time."
+            : $"until their start time, {writeTime(hold.Until!.Value)}.";
+    }
+
+    /// <summary>What <see cref="Text"/> says in addition to <see cref="SharedText"/>; empty if that is nothing.</summary>
+    public string OwnText(Func<DateTimeOffset, string> writeTime, bool isStartTimeShown)
+    {
+        var rejection = Rejection(writeTime) is { } sentence ? sentence + "." : null;
+        var isStartKnown = isStartTimeShown || (!IsFreeze && approval.Request.WindowEnd is null);
+        return isStartKnown ? rejection ?? "" : $"{rejection} {StartTime(writeTime)}".Trim();
+    }
+
+    private string? StartTime(Func<DateTimeOffset, string> writeTime) => approval.Request switch
+    {
+        { NotBefore: { } start, WindowEnd: { } end } => $"Its start window is {writeTime(start)} to {writeTime(end)}.",
+        { NotBefore: { } start } => $"Its start time is {writeTime(start)}.",
+        _ => null,
+    };
 
     private string OfFreeze(string? rejection, Func<DateTimeOffset, string> writeTime)
     {

@@ -105,9 +105,6 @@ public sealed record TimelineText
         ApprovalEvent.Decided or ApprovalEvent.ResultReported or ApprovalEvent.Revoked => true,
         ApprovalEvent.Held or ApprovalEvent.HoldChanged => approval is Approval.Pending { Ready: not null },
         ApprovalEvent.Started => approval is Approval.Decided { Revocation: null },
-        ApprovalEvent.VoteCast { Comment: null, Inputs: null, OnBehalfOf: null, ResetBy: null, Allowance: null } vote =>
-            approval is Approval.Decided { Decision.Cause: Cause.Votes, Votes: [var only] } && only.By == vote.By
-            && (only.Verdict, only.Reason) == (vote.Verdict, vote.Reason) && !IsInvitedByStarter(vote, approval.Request),
         _ => false,
     };
 

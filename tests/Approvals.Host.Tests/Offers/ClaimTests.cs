@@ -39,6 +39,19 @@ public abstract class ClaimTests(string provider) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Rejected_claim_has_its_vote_in_the_activity_and_its_reason_once()
+    {
+        var id = await ClaimAsync();
+        (await ann.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/reject", new { reason = "No invoice" })).Status.ShouldBe(200);
+
+        var page = await rita.TextAsync("/approvals/" + id);
+
+        page.ShouldMatch("(?s)Activity.*ann.* rejected ·");
+        page.ShouldNotContain("Rejected Rejected");
+        page.Split("No invoice").Length.ShouldBe(2, page);
+    }
+
+    [Fact]
     public async Task Approved_claim_mentions_no_start_and_only_its_own_receipt()
     {
         var page = await rita.TextAsync("/approvals/" + await ApprovedClaimAsync());

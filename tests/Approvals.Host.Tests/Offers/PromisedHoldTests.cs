@@ -56,6 +56,28 @@ public sealed class PromisedHoldTests : IAsyncLifetime
         }
     }
 
+    [Theory]
+    [InlineData(false, "If approved, these requests stay on hold until the freeze", 0)]
+    [InlineData(true, "If approved, 2 requests stay on hold until the freeze", 2)]
+    public async Task Bulk_approval_explains_a_shared_freeze_once_above_its_rows(bool hasExemption, string sentence, int marks)
+    {
+        await FreezeAsync();
+        List<string> ids = [];
+        foreach (var build in Enumerable.Range(1, 3))
+            ids.Add(await places.CreateAsAsync(Job, new { title = $"Build {build}", approvers = Approvers, validForMs = build * 60_000 }));
+        if (hasExemption)
+            await ExemptAsync(ids[0]);
+
+        var html = await places.PostAsync("/approvals/batch", "verdict=approve" + string.Concat(ids.Select(id => $"&ids={id}:1")));
+
+        var form = html[html.IndexOf("<form class=\"confirm\"", StringComparison.Ordinal)..];
+        form.ShouldMatch($"(?s){sentence}.*Build 2");
+        form.Split("operator can lift").Length.ShouldBe(2);
+        form.ShouldNotContain("unless an operator");
+        form.Split("The hold above applies").Length.ShouldBe(marks + 1);
+        form.ShouldContain("will be rejected after 3 min.");
+    }
+
     [Fact]
     public async Task Only_confirmations_promise_a_hold_and_every_place_shows_an_exemption()
     {

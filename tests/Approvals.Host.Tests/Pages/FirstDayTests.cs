@@ -40,7 +40,8 @@ public sealed partial class FirstDayTests
         var page = (await ann.GetAsync(path)).Text;
 
         page.ShouldContain("Approved by");
-        string[] routine = ["characters", "</span> approved", "The request was approved", "invited by"];
+        page.Split("</span> approved").Length.ShouldBe(2);
+        string[] routine = ["characters", "The request was approved", "invited by"];
         routine.Where(page.Contains).ShouldBeEmpty();
         (await ann.GetAsync(path + "/timeline")).Text.ShouldContain("The request was approved");
     }
