@@ -21,8 +21,6 @@ public sealed record BriefItem(string Label, BriefValue Value, string? Pointer)
         if (ValueText.Moment(fact.Value) is { } at)
             return new BriefItem(fact.Name, new BriefValue.Moment(at), fact.Pointer);
         var (text, label) = FactText.Of(fact.Value);
-        if (fact is { Pointer: "/ci/commit", Value.ValueKind: JsonValueKind.String })
-            text = ValueText.Commit(text);
         if (fact.Value.ValueKind == JsonValueKind.Number)
             text = ValueFormats.Number(text, fact.Name);
         return new BriefItem(fact.Name, new BriefValue.Plain(text, label), fact.Pointer);

@@ -12,27 +12,29 @@ namespace Approvals.Facts;
 
 /// <summary>
 /// What pages and messages display of a request's context. Every value belongs to a highlight, to an artifact or to <see cref="Values"/>, so a
-/// caller that shows only some of them can count the rest.
+/// caller that shows only some of them can count the rest. The only exception is <see cref="RequestCommits.IsStated"/>.
 /// </summary>
 public sealed class RequestFacts
 {
     /// <summary>Messages cut a longer value, but can show it in full as an artifact.</summary>
     private const int LongestLink = 480;
 
-    private RequestFacts(ApprovalRequest masked, CancellationToken cancellationToken)
+    private RequestFacts(ApprovalRequest masked, ContextFacts? compared, Source? shownSource, CancellationToken cancellationToken)
     {
         var context = masked.Context.Parse();
+        var all = ContextFacts.Of(masked.Context).WithForm(masked.Form).All;
+        Verified = VerifiedFacts.Of(masked.Workload);
+        Commits = new RequestCommits(context, shownSource, Verified, compared?.All ?? all);
         var labeled = WithForm(ArtifactFinder.In(context, cancellationToken), new FormLabels(masked.Form), context);
-        var found = RunCoverage.AddTo(labeled, context, masked.Requester.Name, cancellationToken);
-        Highlights = HighlightReader.Read(masked, context, found, cancellationToken);
+        var found = RunCoverage.AddTo(labeled, context, masked.Requester.Name, Commits, cancellationToken);
+        Highlights = [.. HighlightReader.Read(masked, context, found, cancellationToken).Select(Commits.Abbreviate)];
         Artifacts = [.. found.Where(fact => !Highlights.Any(highlight => Displays(highlight, fact)))
             .OrderBy(fact => fact.Artifact.Warnings.Count == 0).ThenBy(fact => fact.Artifact.Kind >= ArtifactKind.Text)];
         var displayed = new PointerSet(Highlights.SelectMany(highlight => highlight.Pointers).Concat(found.SelectMany(fact => fact.Includes.Append(fact.Pointer))));
         var nodes = masked.Conditions().SelectMany(condition => condition.Nodes());
         var read = new PointerSet(nodes.Select(node => node.Path).OfType<string>());
-        var values = ContextFacts.Of(masked.Context).WithForm(masked.Form).All.Where(fact => !displayed.Covers(fact.Pointer));
+        var values = all.Where(fact => !displayed.Covers(fact.Pointer) && !Commits.IsStated(fact));
         Values = [.. values.OrderBy(fact => !read.Covers(fact.Pointer))];
-        Verified = VerifiedFacts.Of(masked.Workload);
         var mismatches = Verified is null ? [] : ClaimMismatches.WarningsOf(masked, context, Verified, found, cancellationToken);
         if (Verified is not null && masked.Workload!.OutsiderEvent is { } start)
             mismatches = [$"Outsiders can start this run. Its event is {start}, so it may run unreviewed code.", .. mismatches];
@@ -45,6 +47,8 @@ public sealed class RequestFacts
 
     /// <summary>The warnings about the run and about text that contradicts or imitates its claims. Artifacts have their own.</summary>
     public IReadOnlyList<string> Warnings { get; }
+
+    public RequestCommits Commits { get; }
 
     public IReadOnlyList<BriefItem> Highlights { get; }
 
@@ -60,11 +64,23 @@ public sealed class RequestFacts
 
     /// <summary>Masks the secrets of a request and reads its context.</summary>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
-    public static RequestFacts Of(ApprovalRequest request, CancellationToken cancellationToken) => new(new SecretMasker(cancellationToken).Mask(request), cancellationToken);
+    public static RequestFacts Of(ApprovalRequest request, CancellationToken cancellationToken) =>
+        OfMasked(new SecretMasker(cancellationToken).Mask(request), cancellationToken);
 
     /// <summary>Reads the context of a request that a <see cref="SecretMasker"/> has returned.</summary>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
-    public static RequestFacts OfMasked(ApprovalRequest masked, CancellationToken cancellationToken) => new(masked, cancellationToken);
+    public static RequestFacts OfMasked(ApprovalRequest masked, CancellationToken cancellationToken) =>
+        new(masked, compared: null, shownSource: null, cancellationToken);
+
+    /// <inheritdoc cref="OfMasked(ApprovalRequest, CancellationToken)"/>
+    /// <param name="compared">The context with the previous values that are displayed beside it.</param>
+    /// <param name="shownSource">The request's source, if the place displays its commit, ref and repository.</param>
+    public static RequestFacts OfMasked(
+        ApprovalRequest masked, ContextFacts compared, Source? shownSource, CancellationToken cancellationToken) =>
+        new(masked, compared, shownSource, cancellationToken);
+
+    /// <summary>One of <see cref="Values"/> as it is displayed.</summary>
+    public BriefItem ItemOf(Fact fact) => Commits.Abbreviate(BriefItem.Of(fact));
 
     /// <summary>Labels the artifacts of form fields. A long URL in a link field remains a link instead of becoming an artifact.</summary>
     private static List<ArtifactFact> WithForm(IEnumerable<ArtifactFact> found, FormLabels form, JsonElement context)

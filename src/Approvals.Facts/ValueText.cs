@@ -2,16 +2,27 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using System.Xml;
+using Approvals.Common.Checkouts;
 
 namespace Approvals.Facts;
 
 /// <summary>Commits, times and durations as people write them.</summary>
 public static partial class ValueText
 {
-    internal const int ShortCommit = 12;
+    /// <summary>A verified commit is evidence, and it takes only seconds to create another commit with the same 7 digits.</summary>
+    internal const int VerifiedCommitLength = 12;
 
     /// <summary>Abbreviates a full Git commit ID. Any other text is returned unchanged.</summary>
-    public static string Commit(string text) => text.Length is 40 or 64 && text.All(char.IsAsciiHexDigit) ? text[..ShortCommit] : text;
+    /// <param name="others">Commits from which it must remain distinguishable.</param>
+    public static string Commit(string text, params IEnumerable<string?> others)
+    {
+        var abbreviation = CheckoutReport.Short(text);
+        var isAmbiguous = others.Any(other => other is not null && other != text && CheckoutReport.Short(other) == abbreviation);
+        return IsCommit(text) && !isAmbiguous ? abbreviation : text;
+    }
+
+    /// <summary>Abbreviates the commit ID in a workload's token. Any other text is returned unchanged.</summary>
+    internal static string VerifiedCommit(string text) => IsCommit(text) ? text[..VerifiedCommitLength] : text;
 
     /// <summary>A moment, as RFC 3339 writes it with its offset. Null if the value is none.</summary>
     public static DateTimeOffset? Moment(JsonElement value) =>
@@ -31,6 +42,8 @@ public static partial class ValueText
         };
         return span is not { } there || there.Ticks % TimeSpan.TicksPerMillisecond != 0 ? null : there == TimeSpan.Zero ? "0 s" : Parts(there);
     }
+
+    private static bool IsCommit(string text) => text.Length is 40 or 64 && text.All(char.IsAsciiHexDigit);
 
     private static TimeSpan? Span(string text)
     {

@@ -35,6 +35,7 @@ public sealed record ContentView(IReadOnlyList<string> Warnings, IReadOnlyList<s
     private static string TextOf(string name, Artifact artifact)
     {
         string?[] heading = [artifact.Format, name.Length > 0 ? name : null, artifact.Summary, .. artifact.Notes];
-        return $"{string.Join(" · ", heading.OfType<string>())}\n{ArtifactText.Of(artifact)}";
+        var text = $"{string.Join(" · ", heading.OfType<string>())}\n{ArtifactText.Of(artifact)}";
+        return artifact.Coverage is null ? text : $"{text}\n{artifact.Coverage}";
     }
 }

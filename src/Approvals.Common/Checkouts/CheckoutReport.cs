@@ -40,6 +40,8 @@ public sealed record CheckoutReport(string? Commit, IReadOnlyList<string> Uncomm
         ? null
         : $"The checkout differs from the CI run: the run is for commit {Short(CiCommit)}, but {Short(Commit ?? "none")} is checked out";
 
+    private string UnpinnedFiles => TrackedOnly ? "Untracked files, ignored files" : "Ignored files";
+
     /// <returns>Null unless the value has exactly the members of a report.</returns>
     public static CheckoutReport? Read(JsonElement value)
     {
@@ -64,13 +66,20 @@ public sealed record CheckoutReport(string? Commit, IReadOnlyList<string> Uncomm
         return others > 0 ? $"{listed} and {others} more" : listed;
     }
 
-    /// <summary>Says what the approval covers.</summary>
-    /// <param name="requester">The name of the requester; null in a text that the requester writes.</param>
-    public string Describe(string? requester)
+    /// <summary>Says what the approval covers, in a text that the requester writes.</summary>
+    /// <remarks>A workflow puts this text into its description, which must be the same when another version resumes the run.</remarks>
+    /// <param name="requester">The name of the requester; null to leave it out.</param>
+    public string Describe(string? requester) => Describe(State(null), requester, $"{UnpinnedFiles} and installed programs");
+
+    /// <summary>Tells approvers what the approval of a command covers.</summary>
+    /// <param name="commit">The words for the commit, such as <c>commit 1701c0c</c>; null if the repository has no commits.</param>
+    public string DescribeCoverage(string requester, string? commit) =>
+        Describe(State(commit), requester, $"{UnpinnedFiles}, installed programs and environment variables");
+
+    private string Describe(string state, string? requester, string notChecked)
     {
         var source = requester is null ? "" : $", according to {requester}";
-        var ignored = TrackedOnly ? "Untracked files, ignored files" : "Ignored files";
-        List<string> sentences = [$"Runs {State()}{source}.", $"{ignored} and installed programs are not checked."];
+        List<string> sentences = [$"Runs {state}{source}.", $"{notChecked} are not checked."];
         if (Uncommitted.Count > 0)
             sentences.Add($"Uncommitted: {List(Uncommitted, UncommittedCount)}.");
         if (Exempt.Count > 0)
@@ -89,10 +98,12 @@ public sealed record CheckoutReport(string? Commit, IReadOnlyList<string> Uncomm
 
     private static bool IsCommit(string? text) => text is null || text.Length >= ShortCommit && text.All(char.IsAsciiHexDigit);
 
-    private string State()
+    private string State(string? commitName)
     {
         var place = Directory is null ? "" : $"code from {NameOf(Directory)} ";
-        var commit = Commit is null ? "before the first commit" : $"at commit {Short(Commit)}";
+        if (Commit is not null)
+            commitName ??= $"commit {Short(Commit)}";
+        var commit = commitName is null ? "before the first commit" : $"at {commitName}";
         var changes = UncommittedCount == 0 ? "" : $" with {Quantity.Of(UncommittedCount, "uncommitted file")}";
         return place + commit + changes;
     }

@@ -20,6 +20,9 @@ public sealed record Artifact(ArtifactKind Kind, IReadOnlyList<ArtifactBlock> Bl
     /// <summary>Short sentences about content that deserves attention but is not dangerous.</summary>
     public IReadOnlyList<string> Notes { get; init => field = [.. value.Select(note => HiddenCharacters.MarkLine(note))]; } = [];
 
+    /// <summary>Says what the approval of a command does and does not cover. It follows the content. Null if that is not known.</summary>
+    public string? Coverage { get; init => field = HiddenCharacters.MarkLine(value); }
+
     /// <summary>The places that the warnings and notes refer to.</summary>
     public IReadOnlyList<ArtifactMark> Marks
     {
@@ -30,8 +33,11 @@ public sealed record Artifact(ArtifactKind Kind, IReadOnlyList<ArtifactBlock> Bl
     /// <summary>The SQL statements that the warnings and notes count, so that a larger artifact can add them up.</summary>
     internal IReadOnlyList<SqlStatement> Statements { get; init; } = [];
 
-    /// <summary>Single-line values above the blocks, such as a tool's name or an email's subject.</summary>
+    /// <summary>Single-line values beside the blocks, such as a tool's name or an email's subject.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Fields { get; init; } = [];
+
+    /// <summary>True if the fields follow the blocks. A command matters more than the place where it runs.</summary>
+    public bool HasFieldsLast => Kind == ArtifactKind.Command;
 
     /// <summary>The number of blocks that an excerpt leaves out after <see cref="Blocks"/>.</summary>
     public int OmittedBlocks { get; init; }

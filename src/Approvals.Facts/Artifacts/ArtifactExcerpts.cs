@@ -11,7 +11,7 @@ public static class ArtifactExcerpts
         foreach (var artifact in artifacts)
         {
             var head = cost.OfArtifact + cost.Of(artifact.Summary) + artifact.Warnings.Sum(cost.Of) + artifact.Fields.Sum(field => cost.Of($"{field.Key}: {field.Value}\n"));
-            head += artifact.Notes.Sum(cost.Of);
+            head += artifact.Notes.Sum(cost.Of) + cost.Of(artifact.Coverage);
             if (head > space)
                 break;
             space -= head;

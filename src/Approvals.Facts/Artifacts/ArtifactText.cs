@@ -8,9 +8,8 @@ public static class ArtifactText
     /// <summary>The fields and blocks, without the summary and the warnings.</summary>
     public static string Of(Artifact artifact)
     {
-        var text = new StringBuilder();
-        foreach (var (name, value) in artifact.Fields)
-            text.Append(name).Append(": ").Append(value).Append('\n');
+        var fields = string.Concat(artifact.Fields.Select(field => $"{field.Key}: {field.Value}\n"));
+        var text = new StringBuilder(artifact.HasFieldsLast ? "" : fields);
         foreach (var block in artifact.Blocks)
         {
             if (text.Length > 0)
@@ -25,7 +24,9 @@ public static class ArtifactText
         }
 
         if (artifact.Omission is { } rest)
-            text.Append("… ").Append(rest);
+            text.Append("… ").Append(rest).Append('\n');
+        if (artifact.HasFieldsLast)
+            text.Append('\n').Append(fields);
         return text.ToString().TrimEnd('\r', '\n');
     }
 }

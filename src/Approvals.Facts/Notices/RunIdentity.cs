@@ -8,7 +8,7 @@ namespace Approvals.Facts.Notices;
 /// <summary>Compares the code that two requests come from.</summary>
 public static class RunIdentity
 {
-    private const int ShortCommit = ValueText.ShortCommit;
+    private const int ShortCommit = ValueText.VerifiedCommitLength;
     private const int LongestValue = 80;
 
     private static readonly string[] ComparedClaims = ["Commit", "Ref", "Environment"];

@@ -49,7 +49,7 @@ public sealed class RequestContent
                 .Select(item => NamedValue.Of(item, zone) with { IsHighlight = true }),
             .. description.Hidden.Select(part => Note(part.Key, part.Value)),
         ];
-        OtherValues = [.. Facts.Values.Select(fact => NamedValue.Of(BriefItem.Of(fact), zone))];
+        OtherValues = [.. Facts.Values.Select(fact => NamedValue.Of(Facts.ItemOf(fact), zone))];
         CountedValues = request.HasPolicyHighlights ? OtherValues.Count : 0;
     }
 

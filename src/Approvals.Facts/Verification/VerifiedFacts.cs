@@ -59,7 +59,7 @@ public sealed class VerifiedFacts
     private static VerifiedClaim KeyClaimOf(Fact fact)
     {
         var claim = VerifiedClaim.Of(fact.Name, fact.Value);
-        return fact.Name == "Commit" ? claim with { Text = ValueText.Commit(claim.Text) } : claim;
+        return fact.Name == "Commit" ? claim with { Text = ValueText.VerifiedCommit(claim.Text) } : claim;
     }
 
     private static Fact? Find(IReadOnlyList<Fact> all, string label, string[] pointers) => pointers

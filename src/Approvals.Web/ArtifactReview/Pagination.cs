@@ -48,7 +48,7 @@ public sealed class Pagination
     {
         var source = artifact.Source;
         var fields = source.Fields.Select(field => field.Key + field.Value);
-        string[] head = [artifact.Title, source.Summary ?? "", .. source.Warnings, .. source.Notes, .. fields];
+        string[] head = [artifact.Title, source.Summary ?? "", source.Coverage ?? "", .. source.Warnings, .. source.Notes, .. fields];
         Reserve(BytesOfArtifact + CostOf(head), artifact.Place);
         var startsOnPage = IsOnPage;
         var blocks = artifact.Blocks.Select(Add).OfType<ReviewBlock>().ToList();

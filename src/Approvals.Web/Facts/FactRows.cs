@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Approvals.Domain.Context;
+using Approvals.Facts;
 using Approvals.Web.Components;
 
 namespace Approvals.Web.Facts;
@@ -17,13 +18,14 @@ internal static class FactRows
 
     /// <param name="bytes">How many bytes of HTML all folded values may take together.</param>
     /// <param name="word">The searched word; a long value is shown from the place where the word occurs.</param>
-    public static IReadOnlyList<FactRow> Of(IEnumerable<Fact> facts, int bytes, string? word = null)
+    /// <param name="commits">Abbreviates commits; null to show them in full.</param>
+    public static IReadOnlyList<FactRow> Of(IEnumerable<Fact> facts, int bytes, string? word = null, RequestCommits? commits = null)
     {
         var rows = new List<FactRow>();
         foreach (var fact in facts)
         {
-            var now = TextOf(fact.Field, fact.Now);
-            var before = fact.IsChanged ? TextOf(fact.FieldBefore, fact.Before) : null;
+            var now = Abbreviate(TextOf(fact.Field, fact.Now), fact, commits);
+            var before = fact.IsChanged ? Abbreviate(TextOf(fact.FieldBefore, fact.Before), fact, commits) : null;
             var difference = fact.Change == FactChange.Changed ? TextDifference.Between(fact.Now!.Value, fact.Before!.Value) : null;
             rows.Add(new FactRow(fact, Shown(fact.Name)) { Now = Shown(now, ref bytes, word), Before = Shown(before, ref bytes, null), Difference = difference });
         }
@@ -32,6 +34,9 @@ internal static class FactRows
     }
 
     private static FactText? TextOf(FieldFormat? field, JsonElement? value) => value is { } there ? FieldFormat.TextOf(field, there) : null;
+
+    private static FactText? Abbreviate(FactText? value, Fact fact, RequestCommits? commits) =>
+        value is null || commits is null ? value : new FactText(commits.Abbreviate(fact.Pointer, value.Text), value.Label);
 
     /// <summary>Cuts a long name in its middle, because the names of neighbours often differ only at their ends.</summary>
     private static ShownText Shown(string name)

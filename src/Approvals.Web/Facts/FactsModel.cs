@@ -1,9 +1,11 @@
 using System.Text.Json;
 using Approvals.Channels.Templates.Model;
+using Approvals.Common.Json;
 using Approvals.Common.Text;
 using Approvals.Domain;
 using Approvals.Domain.Context;
 using Approvals.Domain.Json;
+using Approvals.Domain.Requests;
 using Approvals.Facts;
 using Approvals.Facts.Artifacts;
 using Approvals.Facts.Notices;
@@ -31,18 +33,20 @@ public sealed record FactsModel
     /// <summary>The summary can shorten a longer name or value.</summary>
     private const int LongestUncut = 120;
 
+    private readonly RequestFacts facts;
     private readonly List<Fact> otherValues;
 
-    private FactsModel(Approval approval, Part<Approval?> earlier, DateTimeOffset now, CancellationToken cancellationToken)
+    private FactsModel(
+        Approval approval, Part<Approval?> earlier, DateTimeOffset now, Source? shownSource, CancellationToken cancellationToken)
     {
         Approval = approval;
         Earlier = earlier;
         Now = now;
         var masker = new SecretMasker(cancellationToken);
         var (masked, maskedEarlier) = (masker.Mask(approval), masker.Mask(earlier.Value));
-        var facts = RequestFacts.OfMasked(masked.Request, cancellationToken);
         MaskedContext = masked.Request.Context;
         Context = ContextFacts.Of(masked, maskedEarlier);
+        facts = RequestFacts.OfMasked(masked.Request, Context, shownSource, cancellationToken);
         Artifacts = facts.Artifacts;
         Verified = facts.Verified;
         Warnings = facts.Warnings;
@@ -51,7 +55,8 @@ public sealed record FactsModel
 
         var inActions = new PointerSet(facts.AllArtifacts.Where(found => DescribesAction(found.Artifact))
             .SelectMany(found => found.Artifact.Kind == ArtifactKind.TerraformPlan ? found.Includes.Append(found.Pointer) : [found.Pointer]));
-        Changed = [.. Context.All.Take(Context.Changed).Where(fact => !inActions.Covers(fact.Pointer))];
+        var changed = Context.All.Take(Context.Changed).Where(fact => !inActions.Covers(fact.Pointer)).ToList();
+        Changed = [.. changed.Where(fact => !RepeatsChangeOfCommit(fact, changed) && !IsShownAsSource(fact, shownSource, maskedEarlier))];
         ChangesInArtifacts = Context.Changed - Changed.Count;
         Comparison = Context.Since switch
         {
@@ -61,9 +66,9 @@ public sealed record FactsModel
         };
         ShowsChanges = facts.Highlights.Count == 0 && Comparison == Comparison.Changed && Changed.Count is > 0 and <= MostInBrief;
         LeadsWithArtifacts = facts.Highlights.Count == 0 && RunIdentity.HasCommand(masked.Request);
-        Brief = facts.Highlights.Count > 0 || ShowsChanges ? facts.Highlights : [.. facts.Values.Take(MostInBrief).Select(BriefItem.Of)];
+        Brief = facts.Highlights.Count > 0 || ShowsChanges ? facts.Highlights : [.. facts.Values.Take(MostInBrief).Select(facts.ItemOf)];
         Former = Comparison == Comparison.Changed && masked.Request.Highlights is { Count: > 0 } highlights
-            ? [.. Brief.Zip(HighlightReader.Read(maskedEarlier!.Request with { Highlights = highlights }, cancellationToken), FormerOf)]
+            ? FormerValuesOf(maskedEarlier!.Request with { Highlights = highlights }, cancellationToken)
             : new BriefValue?[Brief.Count];
         var withFormer = new PointerSet(Brief.Where((_, number) => Former[number] is not null).SelectMany(item => item.Pointers));
         ChangedBelow = [.. Changed.Where(fact => !withFormer.Covers(fact.Pointer))];
@@ -91,6 +96,8 @@ public sealed record FactsModel
 
     /// <summary>Every value of the context, compared with the earlier one.</summary>
     public ContextFacts Context { get; }
+
+    public RequestCommits Commits => facts.Commits;
 
     /// <summary>The artifacts that no highlight displays.</summary>
     public IReadOnlyList<ArtifactFact> Artifacts { get; }
@@ -150,7 +157,10 @@ public sealed record FactsModel
     /// <summary>The address of the approval's page.</summary>
     public string Address => $"/approvals/{Approval.Id}";
 
-    public static FactsModel Of(Approval approval, Part<Approval?> earlier, DateTimeOffset now, CancellationToken cancellationToken) => new(approval, earlier, now, cancellationToken);
+    /// <param name="shownSource">The request's source, if the page displays its commit, ref and repository.</param>
+    public static FactsModel Of(
+        Approval approval, Part<Approval?> earlier, DateTimeOffset now, CancellationToken cancellationToken, Source? shownSource = null) =>
+        new(approval, earlier, now, shownSource, cancellationToken);
 
     /// <summary>The address of the page with a value of the context.</summary>
     /// <param name="pointer">Null if the page of all values is meant.</param>
@@ -160,8 +170,30 @@ public sealed record FactsModel
     public FactsModel WithOtherValues()
     {
         var count = ArtifactLimit.CanShow(otherValues.Count) ? otherValues.Count : Math.Max(0, MostOnPage - Brief.Count);
-        return this with { OtherValues = [.. otherValues.Take(count).Select(BriefItem.Of)], More = MoreOf(otherValues.Count - count) };
+        return this with { OtherValues = [.. otherValues.Take(count).Select(facts.ItemOf)], More = MoreOf(otherValues.Count - count) };
     }
+
+    /// <summary>True if the text is exactly a command that the summary displays.</summary>
+    public bool ShowsCommand(string text) =>
+        NamedArtifacts.Any(named => named.Artifact is { Kind: ArtifactKind.Command, Blocks: [var only] } && only.Text == text);
+
+    private List<BriefValue?> FormerValuesOf(ApprovalRequest earlier, CancellationToken cancellationToken) =>
+        [.. Brief.Zip(HighlightReader.Read(earlier, cancellationToken).Select(Commits.Abbreviate), FormerOf)];
+
+    /// <summary>True for a change from the commit that the earlier request shipped to the one that this request ships.</summary>
+    private static bool IsShownAsSource(Fact fact, Source? source, Approval? earlier)
+    {
+        if (source is null || earlier?.Request.Source is not { } before)
+            return false;
+        var isCommit = fact.Pointer is "/commit" or "/ci/commit" or "/checkout/commit";
+        return isCommit && fact.Now?.AsString() == source.Head.Id && fact.Before?.AsString() == before.Head.Id;
+    }
+
+    /// <summary><c>approvals run</c> reports the commit of a CI run and that of its checkout, which normally change together.</summary>
+    private static bool RepeatsChangeOfCommit(Fact fact, List<Fact> changed) => fact.Pointer == "/checkout/commit"
+        && changed.Exists(other => other.Pointer is "/commit" or "/ci/commit"
+            && other.Now?.GetRawText() == fact.Now?.GetRawText()
+            && other.Before?.GetRawText() == fact.Before?.GetRawText());
 
     /// <summary>True if the summary may shorten the fact, or shows it as JSON with escaped quotes.</summary>
     private static bool NeedsMoreRoom(Fact fact)

@@ -26,7 +26,7 @@ public sealed record RowSummary(string? Warning, string? Fact)
         var amountsFirst = facts.Values.OrderBy(fact => fact.Field?.Currency is null);
         var candidates = facts.Highlights.Select(Text)
             .Concat(facts.Artifacts.Select(found => Text(found.Artifact)))
-            .Concat(facts.Highlights.Count > 0 ? [] : amountsFirst.Select(BriefItem.Of).Select(Text))
+            .Concat(facts.Highlights.Count > 0 ? [] : amountsFirst.Select(facts.ItemOf).Select(Text))
             .Where(fact => fact is not null && !request.Title.Contains(fact, StringComparison.Ordinal));
         return new RowSummary(RequestWarnings.Of(request, facts), FirstShort(candidates));
     }

@@ -73,7 +73,7 @@ public sealed class ArgumentListTests
         facts.Values.ShouldBeEmpty();
         facts.Artifacts.Select(fact => ArtifactText.Of(fact.Artifact)).ShouldBe(
         [
-            "Host: build-7\nDirectory: /srv/infra\n\nterraform apply plan.bin",
+            "terraform apply plan.bin\n\nHost: build-7\nDirectory: /srv/infra",
             $"plan.bin\n  SHA-256 {sha256}\n$'a\\nb'\n  SHA-256 {sha256}",
         ]);
     }

@@ -5,7 +5,7 @@ namespace Approvals.Application.Tests.Facts;
 
 public sealed class RunCoverageTests
 {
-    private const string Unchecked = "Ignored files and installed programs are not checked.";
+    private const string Unchecked = "Ignored files, installed programs and environment variables are not checked.";
     private const string Named = """{"name":"values.yaml","notShown":"it can contain secrets."}""";
 
     [Theory]
@@ -18,14 +18,15 @@ public sealed class RunCoverageTests
             + "Also not checked: out.")]
     [InlineData(
         """{"commit":null,"uncommitted":[],"uncommittedCount":0,"exempt":[],"trackedOnly":true}""",
-        "Runs before the first commit, NAME. Untracked files, ignored files and installed programs are not checked.")]
-    [InlineData("null", "Only the listed files are checked. The request lists none.")]
-    public void Note_replaces_the_member(string checkout, string expected)
+        "Runs before the first commit, NAME. "
+            + "Untracked files, ignored files, installed programs and environment variables are not checked.")]
+    [InlineData("null", "Files, installed programs and environment variables are not checked.")]
+    public void Coverage_replaces_the_member(string checkout, string expected)
     {
         var facts = FactsOf(checkout);
 
         facts.Values.ShouldBeEmpty();
-        var note = facts.Artifacts.ShouldHaveSingleItem().Artifact.Notes.ShouldHaveSingleItem();
+        var note = facts.Artifacts.ShouldHaveSingleItem().Artifact.Coverage.ShouldNotBeNull();
         System.Text.RegularExpressions.Regex.Replace(note, @"according to \S+(?=\. )", "NAME", default, TimeSpan.FromMinutes(1))
             .ShouldBe(expected);
     }
@@ -40,17 +41,17 @@ public sealed class RunCoverageTests
     public void Other_value_stays_an_ordinary_value(string checkout)
     {
         var facts = FactsOf(checkout);
-        facts.Artifacts.SelectMany(fact => fact.Artifact.Notes).ShouldBeEmpty();
+        facts.Artifacts.ShouldAllBe(fact => fact.Artifact.Coverage == null);
         facts.Values.ShouldNotBeEmpty();
     }
 
     [Fact]
-    public void Files_that_are_only_named_move_into_the_note()
+    public void Files_that_are_only_named_move_into_the_coverage()
     {
         var facts = FactsOf($"""null,"commandFiles":[{Named}]""");
         facts.Values.ShouldBeEmpty();
-        facts.Artifacts.ShouldHaveSingleItem().Artifact.Notes
-            .ShouldBe(["Only the listed files are checked. Checked, but not shown: values.yaml."]);
+        facts.Artifacts.ShouldHaveSingleItem().Artifact.Coverage.ShouldBe(
+            "Only the listed files are checked, not installed programs or environment variables. Checked, but not shown: values.yaml.");
     }
 
     [Fact]

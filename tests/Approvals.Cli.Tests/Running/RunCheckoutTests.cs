@@ -88,8 +88,8 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
         var commit = (await scripts.RunAsync("git rev-parse HEAD")).Output[..7];
         run.Error.ShouldContain($"Pinned: the checkout at commit {commit} with 1 uncommitted file, plus app.yaml.");
         var shown = (await scripts.RunAsync($"approvals show {id}")).Output;
-        shown.ShouldContain($"Runs at commit {commit} with 1 uncommitted file, according to ci. Ignored files and installed programs "
-            + "are not checked. Uncommitted: migrations/0001.py. Checked, but not shown: app.yaml.");
+        shown.ShouldContain($"Runs at commit {commit} with 1 uncommitted file, according to ci. Ignored files, installed programs "
+            + "and environment variables are not checked. Uncommitted: migrations/0001.py. Checked, but not shown: app.yaml.");
         shown.ShouldNotContain("it can contain secrets");
     }
 
@@ -138,7 +138,7 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
 
         run.Exit.ShouldBe(exitCode, run.Error);
         run.Error.ShouldContain(message);
-        var sentence = exitCode == 0 ? "Only the listed files are checked." : "Untracked files, ignored files and installed programs";
+        var sentence = exitCode == 0 ? "Only the listed files are checked," : "Untracked files, ignored files, installed programs";
         (await scripts.Ann.GetAsync($"{id}/content")).ToJsonString().ShouldContain(sentence);
     }
 

@@ -110,7 +110,7 @@ public sealed partial class ApproveConformanceTests
 
         await places.VoteAsync(newer, "approve", new { });
 
-        await ShouldShowAsync(older, $"A newer request of this job, for commit {OtherCommit[..12]}, was already approved");
+        await ShouldShowAsync(older, $"A newer request of this job, for commit {OtherCommit[..7]}, was already approved");
     }
 
     [Fact]

@@ -9,10 +9,13 @@ internal static class SlackArtifactBlocks
     {
         foreach (var artifact in artifacts)
         {
-            var notes = (artifact.Summary is null ? "" : $": {artifact.Summary}") + string.Concat(artifact.Warnings.Select(warning => $"\n⚠️ {warning}"));
+            var notes = (artifact.Notes is null ? "" : $": {artifact.Notes}")
+                + string.Concat(artifact.Warnings.Select(warning => $"\n⚠️ {warning}"));
             yield return new FormattedBlock(FormattedKind.Paragraph, 0, 0, [new(artifact.Label, FormattedStyle.Bold, null), RunOf(notes)]);
             if (artifact.Text is { } text)
                 yield return new FormattedBlock(FormattedKind.Code, 0, 0, [RunOf(text)]);
+            if (artifact.Coverage is { } coverage)
+                yield return new FormattedBlock(FormattedKind.Paragraph, 0, 0, [RunOf(coverage + "\n")]);
         }
     }
 

@@ -24,7 +24,10 @@ public sealed record MessageArtifacts(List<object?> Items, string? NotShown)
         var items = excerpts.Zip(all, object? (excerpt, fact) => new Dictionary<string, object?>(StringComparer.Ordinal)
         {
             ["label"] = LabelOf(fact),
-            ["summary"] = SummaryOf(excerpt),
+            // Custom templates written for 0.6.0 have no other variable that includes the coverage.
+            ["summary"] = LineOf([excerpt.Summary, excerpt.Coverage, .. excerpt.Notes]),
+            ["notes"] = LineOf([excerpt.Summary, .. excerpt.Notes]),
+            ["coverage"] = LineOf([excerpt.Coverage]),
             ["warnings"] = excerpt.Warnings.Select(SafeText.Line).ToList<object?>(),
             ["text"] = ArtifactText.Of(excerpt) is { Length: > 0 } text ? text : null,
         }).ToList();
@@ -36,8 +39,8 @@ public sealed record MessageArtifacts(List<object?> Items, string? NotShown)
         return new MessageArtifacts(items, $"Too long for this message: {Quantity.Of(total - excerpts.Sum(LengthOf), "character")} not shown{others}.");
     }
 
-    private static string? SummaryOf(Artifact artifact) =>
-        SafeText.Line(string.Join(" · ", artifact.Notes.Prepend(artifact.Summary).OfType<string>())) is { Length: > 0 } line ? line : null;
+    private static string? LineOf(string?[] parts) =>
+        SafeText.Line(string.Join(" · ", parts.OfType<string>())) is { Length: > 0 } line ? line : null;
 
     private static int LengthOf(Artifact artifact) => artifact.Blocks.Sum(block => block.Length + (block.Heading?.Length ?? 0)) + artifact.Fields.Sum(field => field.Value.Length);
 
