@@ -26,7 +26,7 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
         .Where(other => (IsIdentical(other) || IsPrevious(other) || IsAlike(other)) && !IsSettled(other))
         .MaxBy(other => (IsIdentical(other) || IsPrevious(other), other.Decision.At));
 
-    /// <summary>An approval of the same manual request. No start is ever reported for it, so the approval itself counts.</summary>
+    /// <summary>An approval of the same request by a person. People rarely report a start, so the approval itself counts.</summary>
     public Approval.Decided? Duplicate => field ??= Known.OfType<Approval.Decided>()
         .Where(other => IsApproved(other) && IsDuplicate(other))
         .MaxBy(other => other.Decision.At);
@@ -61,7 +61,8 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
             return null;
         var isNewer = rejected.CreatedAt > approval.CreatedAt;
         var version = isNewer ? "A newer version of this request" : "An earlier version of this request";
-        var subject = IsIdentical(rejected) ? "The same request" : version;
+        var identical = HasSameTarget(rejected) ? "The same request" : "A request with the same content";
+        var subject = IsIdentical(rejected) ? identical : version;
         if (!mayRead(rejected))
             return IsIdentical(rejected) || IsPrevious(rejected) ? new RequestNotice($"{subject} was rejected before") : null;
         var changes = new RequestChanges(approval, rejected, cancellationToken);
@@ -82,7 +83,8 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
             .MaxBy(other => other.Decision.At);
         if (last is not { Revocation: { } revocation } || !(mayRead(last) || IsIdentical(last)))
             return null;
-        var notice = new RequestNotice($"The approval of {(IsIdentical(last) ? "the same request" : "an earlier version")} was revoked");
+        var identical = HasSameTarget(last) ? "the same request" : "a request with the same content";
+        var notice = new RequestNotice($"The approval of {(IsIdentical(last) ? identical : "an earlier version")} was revoked");
         return mayRead(last)
             ? notice with { At = revocation.At, Detail = NoticeText.Quotation(revocation.Reason), Related = last.Id }
             : notice;
@@ -91,7 +93,7 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     private RequestNotice? AlreadyRan()
     {
         var last = Known.OfType<Approval.Decided>()
-            .Where(other => HasSameOrigin(other) && (IsSameAction(other) || RunIdentity.HasSameSql(approval.Request, other.Request)))
+            .Where(other => IsSameAction(other) || RunsSameSql(other))
             .Append(Predecessor).OfType<Approval.Decided>()
             .Where(other => !other.Erased && RunTimeOf(other) is not null)
             .MaxBy(RunTimeOf);
@@ -148,7 +150,7 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     private string SubjectOfRun(Approval earlier)
     {
         if (IsSameAction(earlier))
-            return "This";
+            return earlier.Request.Title == approval.Request.Title ? "This" : "The same command";
         return earlier.Id == Predecessor?.Id ? "The previous request of this run" : "The same SQL";
     }
 
@@ -162,8 +164,9 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
             return null;
         var isReadable = mayRead(newer);
         var commit = isReadable ? RunIdentity.CommitOf(newer.Request) : null;
-        var subject = commit is not null && commit != RunIdentity.CommitOf(approval.Request)
-            ? $"A newer request of this job, for commit {NoticeText.Line(ValueText.Commit(commit), LongestValue)},"
+        var ownCommit = RunIdentity.CommitOf(approval.Request);
+        var subject = commit is not null && commit != ownCommit
+            ? $"A newer request of this job, for commit {NoticeText.Line(ValueText.Commit(commit, ownCommit), LongestValue)},"
             : "A newer request of this job";
         return new RequestNotice(newer is Approval.Pending ? $"{subject} is also waiting" : $"{subject} was already approved")
         {
@@ -214,15 +217,25 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     private bool IsSameAction(Approval other)
     {
         var request = approval.Request;
-        if (!IsIdentical(other) || !request.Context.Parse().Members().Any())
+        if (!IsIdentical(other) || !HasSameTarget(other) || !request.Context.Parse().Members().Any())
             return false;
         return HasSameText(other) || RunIdentity.HasCommand(request);
     }
 
+    private bool RunsSameSql(Approval other) =>
+        HasSameOrigin(other) && HasSameTarget(other) && RunIdentity.HasSameSql(approval.Request, other.Request);
+
+    /// <summary>
+    /// An environment variable can select the target of a command, and is not in the context. The policy and the concurrency group are then
+    /// what distinguishes staging from production.
+    /// </summary>
+    private bool HasSameTarget(Approval other) =>
+        other.Request.Policy?.Name == approval.Request.Policy?.Name && other.Request.Concurrency == approval.Request.Concurrency;
+
     private bool IsDuplicate(Approval other)
     {
         var request = approval.Request;
-        if (!ManualRequests.IsManual(request) || other.Request.Policy?.Name != request.Policy?.Name)
+        if (!ManualRequests.MayBeDuplicate(request) || !HasSameTarget(other))
             return false;
         return IsIdentical(other) && (HasSameText(other) || ManualRequests.HasAmount(request));
     }

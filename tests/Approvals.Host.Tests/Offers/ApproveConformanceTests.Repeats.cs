@@ -31,6 +31,57 @@ public sealed partial class ApproveConformanceTests
         await ShouldShowAsync(await AskAsync("moved", SqlRun(OneRow, "abcdef0")), "The same SQL already ran on", "and failed.");
     }
 
+    [Theory]
+    [InlineData("shop-staging", "shop-production")]
+    [InlineData(null, "shop-eu")]
+    public async Task Run_of_another_concurrency_group_is_not_a_repeat(string? earlier, string concurrency)
+    {
+        var context = SqlRun($"UPDATE targets SET name = '{concurrency}' WHERE id = 1;");
+        var first = await places.CreateAsAsync(Job, new { title = "Try", approvers = Ann, context, concurrency = earlier });
+        await RunAsync(first, "succeeded");
+
+        var id = await places.CreateAsAsync(Job, new { title = "Deploy", approvers = Ann, context, concurrency });
+
+        (await ShouldShowAsync(id, "environment variables are not checked")).ShouldAllBe(text => !text.Contains("already"));
+    }
+
+    [Fact]
+    public async Task Run_under_another_policy_is_not_a_repeat()
+    {
+        var context = SqlRun("UPDATE targets SET name = 'policy' WHERE id = 1;");
+        var staging = await places.CreateUnderPolicyAsync(context, []);
+        await places.VoteAsync(staging, "approve", new { });
+        var requester = EndToEnd.User.Of("policy-ci@example.com", ["requester"]);
+        await places.ActAsAsync(requester.Token, staging, "result", new { outcome = "succeeded" });
+
+        var production = await places.CreateUnderPolicyAsync(context, []);
+
+        (await ShouldShowAsync(production)).ShouldAllBe(text => !text.Contains("already"));
+    }
+
+    [Fact]
+    public async Task Run_with_another_title_is_called_the_same_command()
+    {
+        var context = SqlRun("UPDATE targets SET name = 'title' WHERE id = 1;");
+        await RunAsync(await places.CreateAsAsync(Job, new { title = "Staging", approvers = Ann, context }), "succeeded");
+
+        var id = await places.CreateAsAsync(Job, new { title = "Production", approvers = Ann, context });
+
+        await ShouldShowAsync(id, "The same command already ran on");
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("purchases")]
+    public async Task Request_that_a_person_repeats_without_a_policy_names_the_earlier_approval(string? workflowId)
+    {
+        var person = EndToEnd.User.Of("rita@example.com", ["requester"]).Token;
+        var body = new { title = "Buy a laptop", approvers = Ann, workflowId, context = new { order = $"laptop-{workflowId}" } };
+        await places.VoteAsync(await places.CreateAsAsync(person, body), "approve", new { });
+
+        await ShouldShowAsync(await places.CreateAsAsync(person, body), "The same request was already approved by");
+    }
+
     [Fact]
     public async Task Same_command_that_is_pending_or_on_hold_is_shown()
     {
