@@ -34,7 +34,7 @@ internal static class SourceSpecReader
         return new SourceCommit(id.ToLowerInvariant(), subject, time.GetValueOrDefault());
     }
 
-    /// <summary>Git allows a blank subject and hidden characters, and neither may stop a deployment. Pages mark hidden characters.</summary>
+    /// <summary>Git allows a blank subject and hidden characters, so neither may stop a deployment.</summary>
     private static string? ReadText(ValidationErrors errors, string field, string? text, int max)
     {
         if (string.IsNullOrWhiteSpace(text))

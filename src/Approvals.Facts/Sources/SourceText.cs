@@ -5,7 +5,7 @@ using Approvals.Domain.Starting;
 
 namespace Approvals.Facts.Sources;
 
-/// <summary>The texts of a <see cref="Source"/> as people see them: on one line, with secrets masked and hidden characters marked.</summary>
+/// <summary>The texts of a <see cref="Source"/>, each on one line, with secrets masked and hidden characters marked.</summary>
 public static class SourceText
 {
     /// <summary>Identifies a request in a list, such as <c>shop-production: Skip 3-D Secure</c>.</summary>

@@ -93,7 +93,8 @@ public sealed class SourceComparisonTests
     [InlineData("git@github.com:acme/shop.git", "git@github.com:acme/shop.git")]
     public void Credentials_are_removed_from_a_URL(string sent, string stored) => RepositoryUrl.WithoutCredentials(sent).ShouldBe(stored);
 
-    private static SourceCommit Commit(int number, int minutesAgo) => new($"{number:x40}", $"Change {number}", Start.AddMinutes(-minutesAgo));
+    private static SourceCommit Commit(int number, int minutesAgo) =>
+        new($"{number:x40}", $"Change {number}", Start.AddMinutes(-minutesAgo));
 
     private static Approval Shipping(params SourceCommit[] commits) => From(Shop, commits);
 

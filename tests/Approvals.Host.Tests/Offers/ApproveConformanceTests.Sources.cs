@@ -19,7 +19,7 @@ public sealed partial class ApproveConformanceTests
             output.OffersApprove.ShouldBeTrue(place);
         }
 
-        (await places.ReadPageAsync("/")).ShouldContain("shop-named: Skip <3-D> Secure");
+        (await places.ReadPageAsync("/?q=Secure")).ShouldContain("shop-named: Skip <3-D> Secure");
         var page = await places.ReadPageAsync("/approvals/" + id);
         page.ShouldContain("2 commits since the last run (c1c1c1c).");
         page.ShouldContain("Change 2");
@@ -83,7 +83,8 @@ public sealed partial class ApproveConformanceTests
     private Task<string> AskToShipAsync(string concurrency, object source)
     {
         var context = new { command = "./deploy.sh", run = Guid.NewGuid() };
-        return places.CreateAsAsync(Job, new { title = "./deploy.sh", approvers = Ann, workflowId = concurrency, concurrency, context, source });
+        var body = new { title = "./deploy.sh", approvers = Ann, workflowId = concurrency, concurrency, context, source };
+        return places.CreateAsAsync(Job, body);
     }
 
     private async Task DeployAsync(string id)
