@@ -191,7 +191,7 @@ public abstract record Approval
     /// <summary>What delays the decision of a pending request. A ready request shows a hold until it is released.</summary>
     public Hold? HoldAt(DateTimeOffset now) => Freezes?.HoldOf(this, now) ?? Ready?.Hold ?? FreezeSet.None.HoldOf(this, now);
 
-    /// <summary>What has happened, for lists, pages and reports. <see cref="StartRules"/> says whether to act.</summary>
+    /// <summary>What has happened to this request itself. <see cref="StartRules"/> says whether to act.</summary>
     /// <param name="now">The database's time. A revocation or restore applies at any time, because clocks can lag.</param>
     public EffectiveStatus EffectiveStatusAt(DateTimeOffset now) => this switch
     {
@@ -203,6 +203,11 @@ public abstract record Approval
         Decided => EffectiveStatus.Cancelled,
         _ => EffectiveStatus.Pending,
     };
+
+    /// <summary>The status for lists, exports and reports, in which a superseded approval counts as revoked.</summary>
+    /// <param name="now">The database's time.</param>
+    public EffectiveStatus ListedStatusAt(DateTimeOffset now) =>
+        this is Decided && SupersededBy() is not null ? EffectiveStatus.Revoked : EffectiveStatusAt(now);
 
     /// <summary>When the change of an administration request was applied. A later expiry or revocation does not undo the change.</summary>
     public DateTimeOffset? AppliedAt() => this is Decided { Request.Administration: not null } decided ? decided.CollectedAt : null;

@@ -278,7 +278,7 @@ public sealed record ApprovalView
             Version = approval.Version,
             Revision = approval.Revision,
             Status = StatusOf(approval),
-            EffectiveStatus = approval.EffectiveStatusAt(now),
+            EffectiveStatus = approval.ListedStatusAt(now),
             Hold = approval.HoldAt(now),
             StartHold = approval.SupersededBy() is null ? approval.Freezes?.StartHoldOf(approval, now) : null,
             NotBefore = request.NotBefore,

@@ -1,28 +1,32 @@
 using Approvals.Domain;
+using Approvals.Storage.Starting;
 
 namespace Approvals.Storage;
 
 /// <summary>
-/// Selects rows of <c>approval_requests r</c> by <see cref="Approval.EffectiveStatusAt"/>. The storage contract tests compare the two.
+/// Selects rows of <c>approval_requests r</c> by <see cref="Approval.ListedStatusAt"/>. The storage contract tests compare the two.
 /// </summary>
 internal static class EffectiveStatusSql
 {
-    public const string RevokedIds = "SELECT approval_id FROM approval_audit_log WHERE type = 'revoked'";
-
-    public const string IsRevoked = $"r.id IN ({RevokedIds})";
-
     /// <summary>The condition of the index <c>approval_requests_expiring</c>, which has every approval with a time limit.</summary>
     public const string CanExpire = """
         r.status = 'approved' AND (r.request LIKE '%"validForMs":%' OR r.request LIKE '%"windowEnd":%')
         """;
 
+    private const string RevocationIds = "SELECT approval_id FROM approval_audit_log WHERE type = 'revoked'";
+
+    /// <summary>Ends with <see cref="SupersededSql.Ids"/>. An ID can occur twice.</summary>
+    public static string RevokedIds(SqlDialect dialect) => $"{RevocationIds} UNION ALL {SupersededSql.Ids(dialect)}";
+
     public static string Is(EffectiveStatus status, SqlDialect dialect) => status switch
     {
-        EffectiveStatus.Revoked => IsRevoked,
-        EffectiveStatus.Expired => $"r.status = 'approved' AND {HasExpired(dialect)} AND NOT {IsRevoked}",
-        EffectiveStatus.Approved => $"r.status = 'approved' AND NOT {HasExpired(dialect)} AND NOT {IsRevoked}",
+        EffectiveStatus.Revoked => IsRevoked(dialect),
+        EffectiveStatus.Expired => $"r.status = 'approved' AND {HasExpired(dialect)} AND NOT {IsRevoked(dialect)}",
+        EffectiveStatus.Approved => $"r.status = 'approved' AND NOT {HasExpired(dialect)} AND NOT {IsRevoked(dialect)}",
         _ => $"r.status = '{EnumNames.Of(status)}'",
     };
+
+    private static string IsRevoked(SqlDialect dialect) => $"(r.id IN ({RevocationIds}) OR {SupersededSql.IsSuperseded(dialect)})";
 
     /// <summary>LIKE spares the database from parsing the requests that cannot expire.</summary>
     private static string HasExpired(SqlDialect dialect)

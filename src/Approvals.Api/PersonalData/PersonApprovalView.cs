@@ -44,7 +44,7 @@ public sealed record PersonApprovalView
             Id = approval.Id,
             Title = approval.Request.Title,
             Status = ApprovalView.StatusOf(approval),
-            EffectiveStatus = clock.StatusOf(approval),
+            EffectiveStatus = clock.ListedStatusOf(approval),
             Requester = approval.Request.Requester,
             CreatedAt = approval.CreatedAt,
             Votes = [.. approval.Votes.Where(vote => vote.By == person || vote.OnBehalfOf == person).Select(VoteView.Of)],

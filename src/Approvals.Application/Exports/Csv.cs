@@ -33,7 +33,7 @@ public static partial class Csv
     public static string Rows(ApprovalList page, DatabaseClock clock) => Rows(page, clock, FormColumns.None);
 
     public static string Rows(ApprovalList page, DatabaseClock clock, FormColumns form) => string.Concat(
-        page.Items.Select(approval => form.AddTo(Row(approval, clock.StatusOf(approval)), approval.Request))
+        page.Items.Select(approval => form.AddTo(Row(approval, clock.ListedStatusOf(approval)), approval.Request))
             .Concat(page.Unreadable.Select(approval => form.AddTo(Row(approval), request: null))));
 
     private static string Row(Approval approval, EffectiveStatus status)

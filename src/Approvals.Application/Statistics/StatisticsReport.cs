@@ -8,7 +8,7 @@ public sealed record StatisticsReport
     /// <summary>Numbers of approvals by status, pending ones included.</summary>
     public required IReadOnlyDictionary<string, long> ByOutcome { get; init; }
 
-    /// <summary>How many of the approved requests were revoked afterward.</summary>
+    /// <summary>How many of the approved requests were revoked or superseded afterward.</summary>
     public required long Revoked { get; init; }
 
     /// <summary>Numbers of decided approvals by cause.</summary>

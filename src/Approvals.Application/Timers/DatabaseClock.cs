@@ -46,6 +46,9 @@ public sealed class DatabaseClock(TimeProvider time)
     /// <exception cref="JournalUnavailableException">The status depends on the time, and there was no reading yet.</exception>
     public EffectiveStatus StatusOf(Approval approval) => approval.EffectiveStatusAt(NowFor(approval));
 
+    /// <summary>The <see cref="Approval.ListedStatusAt">status for lists and exports</see> now.</summary>
+    public EffectiveStatus ListedStatusOf(Approval approval) => approval.ListedStatusAt(NowFor(approval));
+
     /// <summary>True if the request was approved, but the approval has expired or was revoked.</summary>
     public bool HasLapsed(Approval approval) => StatusOf(approval) is EffectiveStatus.Expired or EffectiveStatus.Revoked;
 

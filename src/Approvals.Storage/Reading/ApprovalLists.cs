@@ -5,6 +5,7 @@ using Approvals.Domain.Notifications;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Search;
+using Approvals.Storage.Starting;
 
 namespace Approvals.Storage.Reading;
 
@@ -72,7 +73,9 @@ internal static class ApprovalLists
 
     private static void MatchDecision(ListDialect dialect, SqlConditions conditions, HistoryFilter filter)
     {
-        if (filter.Cause is { } cause)
+        if (filter.Cause == Cause.Superseded)
+            conditions.And($"(r.cause = 'superseded' OR {SupersededSql.IsSuperseded(dialect.Sql)})");
+        else if (filter.Cause is { } cause)
             conditions.And("r.cause = @cause", "cause", EnumNames.Of(cause));
         if (filter.IsAutomatic is { } isAutomatic)
             conditions.And(isAutomatic ? AutomaticSql.IsAutomatic : AutomaticSql.IsDecidedOtherwise);
@@ -81,7 +84,7 @@ internal static class ApprovalLists
         if (filter.EffectiveStatus is { } effective)
             conditions.And(EffectiveStatusSql.Is(effective, dialect.Sql));
         if (filter.EffectiveStatus == EffectiveStatus.Revoked)
-            conditions.AddSet(EffectiveStatusSql.RevokedIds);
+            conditions.AddSet(EffectiveStatusSql.RevokedIds(dialect.Sql));
     }
 
     private static ListBuilder Pending(

@@ -2,6 +2,7 @@ using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Storage.Starting;
 
 namespace Approvals.Storage.Reading;
 
@@ -82,6 +83,10 @@ internal sealed class HistoryIndexes
             var isCause = $"{Bytewise("r.cause")} = '{EnumNames.Of(cause)}'";
             list.Requests($"{Decided("r")} AND r.cause <> 'votes' AND {isCause}", "approval_requests_cause");
         }
+
+        // An approval keeps its cause when a newer start supersedes it.
+        if (causes.Contains(Cause.Superseded))
+            list.Requests($"{Decided("r")} AND r.id {dialect.Sql.InQuery(SupersededSql.Ids(dialect.Sql))}");
     }
 
     private void AddLabels()

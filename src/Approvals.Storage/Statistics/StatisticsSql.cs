@@ -29,7 +29,7 @@ internal sealed class StatisticsSql(SqlDialect dialect, StatisticsFilter filter)
         .Replace("/*matching*/", Matching())
         .Replace("/*responseMs*/", MillisecondsUntil("v.at"))
         .Replace("/*maxRows*/", ReportBuilder.MaxRows.ToString(CultureInfo.InvariantCulture))
-        .Replace("/*isRevoked*/", EffectiveStatusSql.IsRevoked)
+        .Replace("/*isRevoked*/", $"r.id IN ({EffectiveStatusSql.RevokedIds(dialect)} AND r.created_at >= @from AND r.created_at < @to)")
         .ToString();
 
     public string PerDay() => $"""

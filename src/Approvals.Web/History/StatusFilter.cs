@@ -15,7 +15,7 @@ public sealed record StatusFilter(ApprovalStatus? Outcome = null, EffectiveStatu
         new("approved", "Approved", new(ApprovalStatus.Approved)),
         new("still-approved", "Still approved", new(Effective: EffectiveStatus.Approved)),
         new("expired", "Expired", new(Effective: EffectiveStatus.Expired)),
-        new("revoked", "Revoked", new(Effective: EffectiveStatus.Revoked)),
+        new("revoked", "Revoked or superseded", new(Effective: EffectiveStatus.Revoked)),
         new("rejected", "Rejected", new(ApprovalStatus.Rejected)),
         new("cancelled", "Cancelled", new(ApprovalStatus.Cancelled)),
         new("superseded", "Replaced", new(DecidedBy: Cause.Superseded)),

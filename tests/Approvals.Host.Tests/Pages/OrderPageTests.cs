@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Approvals.Host.Tests.Accounts;
 using Approvals.Host.Tests.Browser.Support;
 
@@ -51,6 +52,23 @@ public sealed class OrderPageTests : IAsyncLifetime
 
         page.VisibleText().ShouldContain("released the run of request");
         page.VisibleText().ShouldNotContain("Waiting for another run");
+    }
+
+    [Fact]
+    public async Task Superseded_approval_is_not_listed_as_usable()
+    {
+        var old = await ApproveAsync(await AskAsync(new { title = "Old build", approvers = Approvers, concurrency = "shop" }));
+        var newer = await ApproveAsync(await AskAsync(new { title = "New build", approvers = Approvers, concurrency = "shop" }));
+        (await olga.CallAsync(HttpMethod.Post, $"/api{newer}/start", new { })).Status.ShouldBe(200);
+
+        (await olga.TextAsync("/history?status=still-approved")).ShouldNotContain("Old build");
+        (await olga.TextAsync("/history?status=superseded")).ShouldMatch(@"Old build\s*Superseded");
+        (await olga.TextAsync("/history?status=superseded")).ShouldNotContain("New build");
+        (await olga.TextAsync("/statistics")).ShouldMatch(@"Revoked or superseded\s*1");
+        var listed = (await olga.GetAsync("/api/approvals/history?effectiveStatus=revoked")).Json.GetProperty("items");
+        foreach (var view in (JsonElement[])[listed.EnumerateArray().ShouldHaveSingleItem(), (await olga.GetAsync("/api" + old)).Json])
+            (view.GetProperty("title").GetString(), view.GetProperty("effectiveStatus").GetString()).ShouldBe(("Old build", "revoked"));
+        (await olga.GetAsync("/history.csv?q=old")).Text.ShouldContain(",revoked,");
     }
 
     [Fact]

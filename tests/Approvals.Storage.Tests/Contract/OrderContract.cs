@@ -2,6 +2,7 @@ using Approvals.Application.Holds;
 using Approvals.Application.Journal;
 using Approvals.Application.Maintenance;
 using Approvals.Application.Reading;
+using Approvals.Application.Statistics;
 using Approvals.Domain;
 using Approvals.Domain.Reporting;
 using Approvals.Domain.Starting;
@@ -156,6 +157,53 @@ public abstract class OrderContract : CommandContract
     }
 
     [Fact]
+    public async Task Superseded_approval_is_listed_and_counted_as_revoked()
+    {
+        var reader = Services.GetRequiredService<IApprovalReader>();
+        var any = new HistoryFilter { Limit = 10 };
+        var used = await ApprovedAsync();
+        await RunAsync(used, StartOf("a") with { ReportsResult = false });
+        var reported = await ApprovedAsync();
+        await RunAsync(reported, Report);
+        var superseded = await ApprovedAsync();
+        var other = await ApprovedAsync("staging");
+        var started = await ApprovedAsync();
+        var newer = await ApprovedAsync();
+
+        await RunAsync(started, StartOf("b"));
+
+        (await ListAsync(any with { EffectiveStatus = EffectiveStatus.Approved }))
+            .ShouldBe([used, reported, other, started, newer], ignoreOrder: true);
+        (await ListAsync(any with { EffectiveStatus = EffectiveStatus.Revoked })).ShouldBe([superseded]);
+        (await ListAsync(any with { Cause = Cause.Superseded })).ShouldBe([superseded]);
+        (await ListAsync(any with { Cause = Cause.Superseded, Status = ApprovalStatus.Cancelled })).ShouldBeEmpty();
+        (await reader.StatisticsAsync(new StatisticsFilter(), default)).Revoked.ShouldBe(1);
+
+        async Task<IEnumerable<Guid>> ListAsync(HistoryFilter filter)
+        {
+            var now = await NowAsync();
+            var items = (await reader.HistoryAsync(Some.Operator, filter, default)).Items;
+            items.ShouldAllBe(item => filter.EffectiveStatus == null || item.ListedStatusAt(now) == filter.EffectiveStatus);
+            return items.Select(item => item.Id);
+        }
+    }
+
+    [Fact]
+    public async Task Lists_order_approvals_with_the_same_place_by_their_creation()
+    {
+        var place = (await NowAsync()).AddHours(1).ToUnixTimeMilliseconds();
+        var ids = new List<Guid>();
+        for (var i = 0; i < 3; i++)
+            ids.Add((await RunAsync(await PendingAsync(orderTimeMs: place), Some.Approve(Some.Ann))).Id);
+
+        await RunAsync(ids[1], StartOf("a"));
+
+        var filter = new HistoryFilter { EffectiveStatus = EffectiveStatus.Revoked, Limit = 10 };
+        var revoked = await Services.GetRequiredService<IApprovalReader>().HistoryAsync(Some.Operator, filter, default);
+        revoked.Items.Select(item => item.Id).ShouldBe([ids[0]]);
+    }
+
+    [Fact]
     public async Task Erasure_removes_the_place_in_the_group()
     {
         var id = await ApprovedAsync();
@@ -205,9 +253,10 @@ public abstract class OrderContract : CommandContract
         (await RunAsync(await PendingAsync(concurrency), Some.Approve(Some.Ann))).Id;
 
     /// <summary>Returns only when the database's clock has moved on, so that the next request is newer.</summary>
-    private async Task<Guid> PendingAsync(string? concurrency = "production")
+    private async Task<Guid> PendingAsync(string? concurrency = "production", long? orderTimeMs = null)
     {
-        var created = await RunAsync(Guid.CreateVersion7(), Some.Create(Some.Request(min: 1) with { Concurrency = concurrency }));
+        var request = Some.Request(min: 1) with { Concurrency = concurrency, OrderTimeMs = orderTimeMs };
+        var created = await RunAsync(Guid.CreateVersion7(), Some.Create(request));
         await Eventually.Async(async () => await NowAsync() > created.CreatedAt);
         return created.Id;
     }

@@ -120,7 +120,7 @@ EffectiveStatus:
     - `rejected`: The request was rejected.
     - `cancelled`: The request was cancelled or replaced while it was pending.
     - `expired`: The approval's validity has run out, or an incomplete restore invalidated the approval.
-    - `revoked`: The approval was revoked. Outside lists and exports, this also describes a superseded or erased approval.
+    - `revoked`: The approval was revoked or superseded. Outside lists and exports, this also describes an erased approval.
 
 Decision:
   description: The final decision on a request.

@@ -77,7 +77,7 @@ StatisticsReport:
     total: The number of requests, including pending requests.
     byOutcome: >-
       The number of requests for each status: `pending`, `approved`, `rejected` and `cancelled`. A status without requests is omitted.
-    revoked: The number of approvals that were later revoked. `byOutcome` counts these requests as `approved`.
+    revoked: The number of approvals that were later revoked or superseded. `byOutcome` counts these requests as `approved`.
     byCause: The number of decided requests for each decision cause, such as `votes`. A cause without requests is omitted.
     timeToDecisionMs: &timeToDecisionMs >-
       The time from creation to decision, in milliseconds. Excludes any time that a request spent on hold after it had its approvals.

@@ -44,6 +44,7 @@ internal static class ViewsAgree
     {
         var read = world.Read(request);
         var current = StatusForPrograms(world, request, status);
+        var listed = request.IsApproved && world.IsSuperseded(request) ? EffectiveStatus.Revoked : status;
         var isErased = request.Ledger.Has<ApprovalEvent.Erased>();
         var isStartHeld = status is EffectiveStatus.Approved && !isErased && world.IsFrozen(request) && !world.IsSuperseded(request);
         var hasSuccessor = world.HasSuccessor(request, request.Run);
@@ -60,7 +61,8 @@ internal static class ViewsAgree
         [
             ("status", ApprovalView.StatusOf(request.State) == Enum.Parse<ApprovalStatus>(recorded)),
             ("a read by ID", ApprovalView.ForProgram(read, world.Snapshot, world.Now).EffectiveStatus == current),
-            ("a page", ApprovalView.Of(read, world.Now).EffectiveStatus == status),
+            ("a page", ApprovalView.Of(read, world.Now).EffectiveStatus == listed),
+            ("a list", ApprovalView.InList(read, world.Now).EffectiveStatus == listed),
             ("the verdict go", verdict is StartVerdict.Go == (current is EffectiveStatus.Approved)),
             ("the verdict wait", verdict is StartVerdict.Wait == (current is EffectiveStatus.Pending)),
             ("starting", started.Refusal is null == (verdict is StartVerdict.Go && isInOrder)),
