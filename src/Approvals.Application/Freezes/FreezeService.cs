@@ -108,7 +108,11 @@ public sealed class FreezeService(
     private static bool CanUndo(Approval held, Approval hotfix) => Overtakes(hotfix, held) && !AreOrdered(hotfix, held);
 
     private static bool Overtakes(Approval hotfix, Approval held) =>
-        hotfix.CreatedAt > held.CreatedAt && hotfix.Request.Policy?.Name == held.Request.Policy?.Name;
+        hotfix.CreatedAt > held.CreatedAt && MayHaveSameTarget(hotfix.Request, held.Request);
+
+    /// <summary>A concurrency group never spans policies, but an emergency policy deploys to the same place as the usual one.</summary>
+    private static bool MayHaveSameTarget(ApprovalRequest one, ApprovalRequest other) =>
+        one.Policy?.Name == other.Policy?.Name || (one.Concurrency is not null && one.Concurrency == other.Concurrency);
 
     /// <summary>The hotfix's start will stop the older request.</summary>
     private static bool AreOrdered(Approval hotfix, Approval held) =>

@@ -33,9 +33,13 @@ internal sealed class ReadyRequests(SqlDatabase database) : IReadyRequests
             """,
             new { shards = shards.ToArray(), after, limit }, row => row.GetGuid(0), cancellationToken);
 
-    private static bool HasBypassed(Approval.Decided approval, Guid freeze, DateTimeOffset start) =>
-        approval.Exemptions.Any(exemption => exemption.Freezes.Contains(freeze))
-        || (approval.Decision.Cause == Cause.Override && approval.Decision.At >= start);
+    /// <summary>A request that the freeze does not cover needs no exemption. Only its concurrency can relate it to a held one.</summary>
+    private static bool HasBypassed(Approval.Decided approval, Guid freeze, DateTimeOffset start)
+    {
+        if (approval.Exemptions.Any(exemption => exemption.Freezes.Contains(freeze)))
+            return true;
+        return approval.Decision.At >= start && (approval.Decision.Cause == Cause.Override || approval.Request.Concurrency is not null);
+    }
 
     private static Approval? Read(DbDataReader row)
     {

@@ -91,6 +91,36 @@ public sealed class FreezePageTests : IAsyncLifetime
         text.ShouldContain("A newer request has bypassed this freeze.");
     }
 
+    [Theory]
+    [InlineData("shop", true, true)]
+    [InlineData("shop", false, true)]
+    [InlineData("blog", true, false)]
+    [InlineData("blog", false, false)]
+    public async Task Lift_warns_about_a_hotfix_with_the_same_concurrency_under_another_policy(string target, bool isFrozen, bool warns)
+    {
+        string[] policies = ["deploy", "emergency"];
+        foreach (var name in policies)
+            await olga.CallAsync(HttpMethod.Put, "/api/policies/" + name, new { approvers = (string[])["user:ann@example.com"] });
+        var covered = new { reason = "Outage", policies = isFrozen ? policies : policies[..1] };
+        var freeze = (await olga.CallAsync(HttpMethod.Post, "/api/freezes", covered)).Json.GetProperty("id");
+        await ApproveAsync(await AskUnderAsync("deploy", "shop"));
+        var hotfix = await AskUnderAsync("emergency", target);
+        if (isFrozen)
+            (await olga.CallAsync(HttpMethod.Post, $"/api{hotfix}/exempt", new { reason = "Hotfix" })).Status.ShouldBe(200);
+        await ApproveAsync(hotfix);
+        (await olga.CallAsync(HttpMethod.Post, $"/api{hotfix}/start", new { })).Status.ShouldBe(200);
+
+        var text = await olga.TextAsync($"/freezes/{freeze}/lift");
+
+        text.Contains("Releasing this older one may undo it", StringComparison.Ordinal).ShouldBe(warns, text);
+
+        async Task<string> AskUnderAsync(string policy, string concurrency)
+        {
+            var created = await olga.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Deploy", policy, concurrency });
+            return "/approvals/" + created.Json.GetProperty("id").GetString();
+        }
+    }
+
     [Fact]
     public async Task Planned_freeze_is_validated_and_created_once_in_the_zone_that_the_form_named()
     {
