@@ -226,6 +226,12 @@ public abstract record Approval
         return Group?.SuccessorOf(this, run) is null && Group?.RunningBeside(run) is { } running && running.Id != Id ? running : null;
     }
 
+    /// <summary>True while this request's run makes the other runs of its group wait.</summary>
+    public bool HoldsGroup() => Group?.Running.Any(running => running.Id == Id) == true;
+
+    /// <summary>The request whose run can be released from this one: itself, or the one that it waits for; otherwise null.</summary>
+    public Guid? RunToReleaseAt(DateTimeOffset now) => HoldsGroup() ? Id : RunningBeforeAt(now)?.Id;
+
     private static DateTimeOffset? Earlier(DateTimeOffset? one, DateTimeOffset? other) => one is null || other < one ? other : one;
 
     /// <summary>An approval that waits for its decision.</summary>

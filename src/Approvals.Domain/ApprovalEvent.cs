@@ -218,7 +218,7 @@ public abstract record ApprovalEvent
     /// <param name="ReportsResult">True if the run said that it will report a result.</param>
     public sealed record Started(bool ReportsResult) : ApprovalEvent;
 
-    /// <summary>Someone freed the concurrency group from another run, which had reported no result.</summary>
+    /// <summary>Someone freed the concurrency group from this or another run, which had reported no result.</summary>
     /// <param name="Running">The ID of that run's request.</param>
     public sealed record RunReleased(Guid Running, string Reason) : ApprovalEvent;
 

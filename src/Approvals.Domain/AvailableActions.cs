@@ -62,9 +62,9 @@ public sealed class AvailableActions
     /// <summary>Revoking the approval.</summary>
     public AvailableAction RevokeApproval => field ??= Try(new ApprovalCommand.Revoke(caller, "-"));
 
-    /// <summary>Freeing the concurrency group from the run that the approval waits for.</summary>
+    /// <summary>Freeing the concurrency group from the approval's own run, or from the run that it waits for.</summary>
     public AvailableAction ReleaseRun =>
-        field ??= Try(new ApprovalCommand.ReleaseRun(caller, approval.RunningBeforeAt(now)?.Id ?? Guid.Empty, "-"));
+        field ??= Try(new ApprovalCommand.ReleaseRun(caller, approval.RunToReleaseAt(now) ?? Guid.Empty, "-"));
 
     /// <summary>Ending what the approval allows for later requests.</summary>
     public AvailableAction EndAllowance => field ??= Try(new ApprovalCommand.EndAllowance(caller));

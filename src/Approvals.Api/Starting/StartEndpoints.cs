@@ -29,7 +29,8 @@ internal static class StartEndpoints
             .ProducesProblem(ErrorKind.Forbidden, ErrorKind.NotDecided, ErrorKind.AlreadyCollected, ErrorKind.Frozen)
             .ProducesProblem(ErrorKind.Superseded, ErrorKind.Expired, ErrorKind.Erased);
         approvals.MapPost("/{id}/release", Release).WithName("ReleaseRun")
-            .WithSummary("Frees the concurrency group of a waiting approval from a run that has died without a result.")
+            .WithSummary("Frees a concurrency group from a run that has died without a result.")
+            .WithDescription("The ID in the path is that of the dead run's own request, or of an approval that waits for the run.")
             .ProducesProblem(ErrorKind.Forbidden, ErrorKind.VersionMismatch, ErrorKind.NotDecided, ErrorKind.NotApproved)
             .ProducesProblem(ErrorKind.Superseded, ErrorKind.Expired, ErrorKind.Erased);
     }

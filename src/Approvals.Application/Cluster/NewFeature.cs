@@ -80,4 +80,7 @@ public enum NewFeature
 
     /// <summary>The columns for a request's group, which older versions leave empty. They never exclude those versions.</summary>
     GroupPlaces,
+
+    /// <summary>Releasing a run through its own request, which older versions would accept without any effect.</summary>
+    OwnRelease,
 }

@@ -74,8 +74,9 @@ public static class RequiredSchema
 
     /// <summary>For a command on an existing request. The result includes the caller, for whom the command is tried first.</summary>
     /// <returns>Null if every version can execute the command.</returns>
-    public static (SchemaRequirement Requirement, Caller Caller)? Of(ApprovalCommand command) => command switch
+    public static (SchemaRequirement Requirement, Caller Caller)? Of(Guid id, ApprovalCommand command) => command switch
     {
+        ApprovalCommand.ReleaseRun own when own.Running == id => (new(NewFeature.OwnRelease, PreventsRollback: false), own.Caller),
         ApprovalCommand.ReleaseRun release => (new(NewFeature.Order, PreventsRollback: false), release.Caller),
         ApprovalCommand.Pseudonymize rename => (new(NewFeature.Governance), rename.Caller),
         ApprovalCommand.Override { Inputs: not null } decide => (new(NewFeature.OverrideInputs), decide.Caller),

@@ -16,7 +16,7 @@ public sealed class CommandSchemaGuard(IApprovalReader reader, IOlderVersions ol
     /// <exception cref="OlderVersionException">A node of an older version is running.</exception>
     public async Task<CommandResult?> CheckAsync(Guid id, ApprovalCommand command, CancellationToken cancellationToken)
     {
-        if (RequiredSchema.Of(command) is not var (requirement, caller))
+        if (RequiredSchema.Of(id, command) is not var (requirement, caller))
             return null;
 
         var approval = await reader.FindAsync(id, caller, cancellationToken);

@@ -3,7 +3,7 @@ using Approvals.Domain.Starting;
 
 namespace Approvals.Application.Reading;
 
-/// <summary>Reads a concurrency group for a state that was not read by its ID.</summary>
+/// <summary>Reads concurrency groups. A state that was read by its ID already has its own.</summary>
 public interface IStartGroups
 {
     /// <summary>The most requests that <see cref="FindEarlierAsync"/> returns.</summary>
@@ -17,4 +17,8 @@ public interface IStartGroups
     /// <returns>States without their comments. Empty, without a query, if the request is in no group.</returns>
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
     Task<IReadOnlyList<Approval>> FindEarlierAsync(Approval approval, CancellationToken cancellationToken);
+
+    /// <summary>The runs that others wait for, oldest first. A dead run stays listed after the waiting approval has expired.</summary>
+    /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
+    Task<IReadOnlyList<BlockingRun>> FindBlockingRunsAsync(CancellationToken cancellationToken);
 }

@@ -27,7 +27,7 @@ public static class OrderRules
     /// <summary>Frees the group from this request, because its run has ended.</summary>
     internal static void EndRun(DecisionContext context)
     {
-        if (context.Approval is { Group: { } group } approval && group.Running.Any(running => running.Id == approval.Id))
+        if (context.Approval is { Group: { } group } approval && approval.HoldsGroup())
             context.ChangeGroup(group.WithoutHoldOf(approval.Id));
     }
 
@@ -36,15 +36,19 @@ public static class OrderRules
         ?? Guard.Replay(context, command)
         ?? MustBeInvolved(context, command)
         ?? Guard.MustMatchVersion(context, command)
-        ?? MustBeUsable(context)
+        ?? MustBeUsable(context, command)
         ?? ReleaseNow(context, command);
 
     private static GuardResult? MustBeInvolved(DecisionContext context, ApprovalCommand.ReleaseRun command) =>
-        RevocationRules.MustBeInvolved(context, command.Caller, "Only someone who can revoke the waiting approval can release its group.");
+        RevocationRules.MustBeInvolved(context, command.Caller, "Only someone who can revoke this approval can release its group.");
 
     /// <summary>Only an approval that could start otherwise gives a reason to end another run's hold.</summary>
-    private static GuardResult? MustBeUsable(DecisionContext context)
+    private static GuardResult? MustBeUsable(DecisionContext context, ApprovalCommand.ReleaseRun command)
     {
+        // A hold outlasts an expiry or a revocation, so a run's own approval need not be valid.
+        var isOwnRun = command.Running == context.Approval!.Id;
+        if (isOwnRun && context.Approval is Approval.Decided { Erased: false, Decision.Outcome: Outcome.Approved })
+            return null;
         var verdict = StartRules.Judge(context.Approval!, FreezeSet.None, context.Now);
         return verdict.Refusal is { } refusal ? GuardResult.Refused(refusal.WithRevocationAsExpiry()) : null;
     }
@@ -54,7 +58,10 @@ public static class OrderRules
     {
         var approval = (Approval.Decided)context.Approval!;
         var named = approval.Group?.Running.FirstOrDefault(running => running.Id == command.Running);
-        if (named is null || named.Run == approval.CollectedBy)
+        if (named is null)
+            return GuardResult.Done;
+        // An approval never waits for another request of its own run.
+        if (named.Id != approval.Id && named.Run == approval.CollectedBy)
             return GuardResult.Done;
         context.ChangeGroup(approval.Group!.WithoutHoldsOf(named.Run));
         return context.Accept(command, command.Caller, new ApprovalEvent.RunReleased(command.Running, command.Reason));

@@ -16,6 +16,7 @@ public static class ServerChecks
         new PendingRebuildsCheck(),
         new SlackSocketCheck(),
         new StuckDeliveriesCheck(),
+        new BlockingRunsCheck(),
         new SetupLinkCheck(),
         new LockedAccountsCheck(),
         new TimeLimitsCheck(),

@@ -6,6 +6,7 @@ using Approvals.Application;
 using Approvals.Application.Cluster;
 using Approvals.Application.Lifecycle;
 using Approvals.Application.People;
+using Approvals.Application.Reading;
 using Approvals.Domain.Principals;
 using Approvals.Host.Configuration;
 using Approvals.Http.Requests;
@@ -143,6 +144,7 @@ public sealed class ServiceGauges : BackgroundService
     private readonly Readiness readiness;
     private readonly IBacklogReader backlogs;
     private readonly IDatabaseUsageReader usageReader;
+    private readonly IStartGroups groups;
     private readonly IKnownPeopleStore people;
     private readonly BackgroundLoop loop;
     private readonly TimeProvider time;
@@ -150,21 +152,24 @@ public sealed class ServiceGauges : BackgroundService
     private volatile OpenSnapshot? snapshot;
     private volatile DatabaseUsage? usage;
     private long approvers;
+    private volatile int blockingRuns;
 
     /// <param name="cluster">Null without a cluster.</param>
     /// <param name="moving">Null without a cluster.</param>
     public ServiceGauges(
         Readiness readiness, IBacklogReader backlogs, IKnownPeopleStore people, IShards shards, EventStreamReader events, BackgroundLoop loop, TimeProvider time,
-        IDatabaseUsageReader usageReader, ClusterMembers? cluster = null, HostedShards? moving = null)
+        IDatabaseUsageReader usageReader, IStartGroups groups, ClusterMembers? cluster = null, HostedShards? moving = null)
     {
         (this.readiness, this.backlogs, this.people, this.loop, this.time) = (readiness, backlogs, people, loop, time);
         this.usageReader = usageReader;
+        this.groups = groups;
         Count("approvals.pending", "Number of pending requests in the database. Values above 10,000 are estimates.", counts => counts.Pending);
         Count("approvals.timers.overdue", "Number of deadlines, reminders, and escalations in the database that are due but not yet processed. Capped at 10,000.", counts => counts.Overdue);
         Count(
             "approvals.pending.oldest_age", "Age of the oldest request that still needs votes.",
             counts => counts.OldestPending.TotalSeconds, "s");
         Count("approvals.approvers.active", "Number of users with the approver role who were active in the last 24 hours.", _ => Volatile.Read(ref approvers));
+        Count("approvals.runs.blocking", "Number of runs that hold a concurrency group with a newer request.", _ => blockingRuns);
         meter.CreateObservableGauge(
             "approvals.database.snapshot_age", () => snapshot is { } open ? time.GetElapsedTime(open.SeenAt).TotalSeconds : 0, "s",
             "Age of the oldest database snapshot that prevents the cleanup of deleted rows, measured from when this node first saw it.");
@@ -195,6 +200,7 @@ public sealed class ServiceGauges : BackgroundService
         while (true)
         {
             Volatile.Write(ref approvers, await people.CountAsync(Roles.Approver, ActiveWithin, cancellationToken));
+            blockingRuns = (await groups.FindBlockingRunsAsync(cancellationToken)).Count;
             waiting = await backlogs.WaitingAsync(cancellationToken);
             var oldest = await backlogs.OldestSnapshotAsync(cancellationToken);
             if (oldest != snapshot?.Id)

@@ -38,6 +38,7 @@ internal sealed class OlderVersions(SqlDatabase database, TimeProvider time, ILo
         [NewFeature.Starts] = new(database, time, log, since: 53),
         [NewFeature.Order] = new(database, time, log, since: 54),
         [NewFeature.GroupPlaces] = new(database, time, log, since: 57),
+        [NewFeature.OwnRelease] = new(database, time, log, since: 57),
     };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)

@@ -45,6 +45,26 @@ internal sealed class StartGroups(SqlDatabase database) : IStartGroups
         }
     }
 
+    public Task<IReadOnlyList<BlockingRun>> FindBlockingRunsAsync(CancellationToken cancellationToken) =>
+        database.Background.ReadAsync<IReadOnlyList<BlockingRun>>(
+            async connection =>
+            {
+                var dialect = database.Dialect;
+                var held = await connection.QueryAsync(
+                    $"""
+                    SELECT key, revision, state, clock_timestamp() FROM start_groups g
+                    WHERE is_held AND (
+                      SELECT r.id FROM approval_requests r
+                      WHERE r.group_key = g.key AND {Status(dialect)} IN ('pending', 'approved') AND r.order_at > g.newest_at
+                      LIMIT 1) IS NOT NULL
+                    """,
+                    null, row => (Group: Read(row), Now: row.Time(3)), cancellationToken);
+                var groups = await WithoutEndedRunsAsync(connection, dialect, [.. held.Select(found => found.Group)], cancellationToken);
+                var runs = groups.Values.Where(group => group.IsHeld).Select(group => group.Running[^1]).OrderBy(run => run.StartedAt);
+                return [.. runs.Select(run => new BlockingRun(run.Id, held[0].Now - run.StartedAt))];
+            },
+            cancellationToken);
+
     /// <summary>Reads one bounded index range for each status. Requests before the newest start are superseded, so it ends there.</summary>
     internal static string EarlierSql(SqlDialect dialect)
     {
@@ -58,7 +78,7 @@ internal sealed class StartGroups(SqlDatabase database) : IStartGroups
         string Newest(string status) => $"""
             SELECT id FROM (
               SELECT id FROM approval_requests
-              WHERE group_key = @Key AND {dialect.Either("status COLLATE \"C\"", "status")} = '{status}'
+              WHERE group_key = @Key AND {Status(dialect)} = '{status}'
                 AND order_at >= @since AND (order_at, created_at, id) < (@orderAt, @CreatedAt, @Id)
               ORDER BY order_at DESC, created_at DESC, id DESC LIMIT {IStartGroups.Limit}) {status}
             """;
@@ -89,6 +109,9 @@ internal sealed class StartGroups(SqlDatabase database) : IStartGroups
         Task<IReadOnlyList<StartGroup>> QueryAsync(string condition, object? values) => connection.QueryAsync(
             $"{Select} WHERE {condition}", values, Read, cancellationToken);
     }
+
+    /// <summary>The expression in the index <c>approval_requests_group</c>.</summary>
+    private static string Status(SqlDialect dialect) => dialect.Either("status COLLATE \"C\"", "status");
 
     private static Approval WithGroup(Approval approval, string? key, Dictionary<string, StartGroup> groups)
     {

@@ -37,7 +37,7 @@ public sealed record ActionText(string Key, string Button, string After)
         },
         new("release", "Release the run", "The run was released.")
         {
-            Question = "Release the run that this request waits for?",
+            Question = "Release the run that holds the concurrency group?",
             IsConfirmed = true,
             NeedsReason = true,
         },
@@ -71,7 +71,7 @@ public sealed record ActionText(string Key, string Button, string After)
             "end-allowance" => approval is Approval.Decided { Allowance.Ended: not null },
             "revoke-approval" => approval is Approval.Decided { Revocation: not null },
             "exempt" => approval.Exemptions.Count > 0,
-            "release" => approval is Approval.Decided { Group: not null } && approval.RunningBeforeAt(approval.UpdatedAt) is null,
+            "release" => approval is Approval.Decided { Group: not null } && approval.RunToReleaseAt(approval.UpdatedAt) is null,
             "cancel" or "override" => approval is Approval.Decided,
             _ => true,
         };

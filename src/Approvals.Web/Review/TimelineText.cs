@@ -148,6 +148,8 @@ public sealed record TimelineText
             ApprovalEvent.Reopened => ("undo", "plain", Sentence.Plain("Returned to the approvers"), null),
             ApprovalEvent.Exempted exempted => ("up", "warn", Sentence.Plain("exempted the request from a freeze"), exempted.Reason),
             ApprovalEvent.Started => ("stage", "plain", Sentence.Plain("started the action"), null),
+            ApprovalEvent.RunReleased own when own.Running == recorded.ApprovalId =>
+                ("up", "warn", Sentence.Plain("released this run, which had no result"), own.Reason),
             ApprovalEvent.RunReleased released =>
                 ("up", "warn", Sentence.Plain($"released the run of request {released.Running}, which had no result"), released.Reason),
             ApprovalEvent.Redeemed redeemed =>

@@ -11,6 +11,7 @@ internal sealed class OrderClient(LoadUsers users, RecordingClient client, Cance
 
     private readonly ConcurrentDictionary<Guid, bool> ended = new();
     private int labels;
+    private int releases;
 
     public async Task RunAsync()
     {
@@ -61,7 +62,9 @@ internal sealed class OrderClient(LoadUsers users, RecordingClient client, Cance
                 return start.End == End.Ok;
             if (!ended.ContainsKey(running))
                 continue;
-            var release = On(Verb.ReleaseRun, deployment, "release");
+            // Every second release goes through the dead run's own request.
+            var isOwn = Interlocked.Increment(ref releases) % 2 == 0;
+            var release = On(Verb.ReleaseRun, isOwn ? new Deployment(running, users.Operator) : deployment, "release");
             await SendAsync(release with { Argument = running.ToString(), Body = new { running, reason = "It has ended" } });
         }
     }

@@ -64,6 +64,17 @@ public sealed class StartGroupTests
         After(new ApprovalCommand.ReleaseRun(Rita, Other, "The runner is gone."), group).Running.ShouldBeEmpty();
     }
 
+    [Fact]
+    public void Own_run_is_released_although_its_approval_has_expired()
+    {
+        var started = (Approval.Decided)Asked with { CollectedBy = "own", Group = Empty with { Running = [EarlierGate, OwnHold] } };
+        var expired = started with { Request = started.Request with { ValidForMs = 1 } };
+        var release = new ApprovalCommand.ReleaseRun(Rita, Asked.Id, "The runner is gone.");
+
+        Decider.Decide(Asked.Id, expired, release, Start.AddHours(1)).Group.ShouldNotBeNull().Running.ShouldBeEmpty();
+        Decider.Decide(Asked.Id, expired, release with { Running = Other }, Start.AddHours(1)).Refusal!.Code.ShouldBe(RefusalCode.Expired);
+    }
+
     private static StartGroup After(ApprovalCommand command, StartGroup group) =>
         Decider.Decide(Asked.Id, Asked with { Group = group }, command, Start, Guid.Empty, null, FreezeSet.None).Group.ShouldNotBeNull();
 }

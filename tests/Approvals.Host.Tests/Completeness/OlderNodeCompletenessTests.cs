@@ -155,6 +155,15 @@ public sealed class OlderNodeCompletenessTests
     }
 
     [Fact]
+    public void Release_of_the_own_run_needs_newer_nodes_than_that_of_another()
+    {
+        var release = new ApprovalCommand.ReleaseRun(PolicyExample.Requester, Guid.NewGuid(), "It died");
+
+        RequiredSchema.Of(release.Running, release)!.Value.Requirement.ShouldBe(new(NewFeature.OwnRelease, PreventsRollback: false));
+        RequiredSchema.Of(Guid.NewGuid(), release)!.Value.Requirement.ShouldBe(new(NewFeature.Order, PreventsRollback: false));
+    }
+
+    [Fact]
     public async Task Request_beside_an_older_node_has_no_start_window()
     {
         var service = new AdmissionService(new RunningOlderNode(), null!, null!, new RequestDefaults(), new AdmissionOptions());

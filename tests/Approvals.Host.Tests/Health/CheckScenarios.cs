@@ -30,6 +30,7 @@ internal static class CheckScenarios
             ["pending-rebuilds"] = InterruptRebuildAsync,
             ["slack-socket"] = RefuseWebSocketAsync,
             ["stuck-deliveries"] = StopNotificationsAsync,
+            ["blocking-runs"] = KillRunAsync,
             ["setup-link"] = LeaveSetupOpenAsync,
             ["locked-accounts"] = LockAccountAsync,
             ["time-limits"] = ExtendTimeLimitsAsync,
@@ -201,6 +202,42 @@ internal static class CheckScenarios
 
         await server.StartAsync();
         await server.ShouldPassAsync();
+    }
+
+    private static async Task KillRunAsync(CheckedSite server)
+    {
+        await server.StartAsync();
+        var dead = await ApprovedAsync();
+        await PostAsync($"/{dead}/start", new { reportsResult = true });
+        var waiting = await ApprovedAsync();
+        await server.ShouldPassAsync();
+        await server.Site.SqlAsync("UPDATE start_groups SET state = json_set(state, '$.running[0].startedAt', '2020-01-01T00:00:00.000Z')");
+        await PostAsync($"/{waiting}/revoke", new { reason = "It has waited too long" });
+
+        // A restart makes the server count at once.
+        await server.StartAsync();
+        await server.ShouldWarnAsync($"blocked by 1 run(s): request {dead}");
+        const string Series = "\napprovals_runs_blocking";
+        await Eventually.Async(async () => (await server.TextAsync("/metrics")).Contains(Series, StringComparison.Ordinal));
+        (await server.TextAsync("/metrics")).Split(Series)[1].ShouldStartWith(" 1");
+
+        await PostAsync($"/{dead}/release", new { running = dead, reason = "It died" });
+        await server.ShouldPassAsync();
+
+        Task<string?> ApprovedAsync() => PostAsync("", new
+        {
+            title = "Deploy",
+            approvers = new[] { "user:" + Ann },
+            concurrency = "production",
+            autoApprove = new { path = "", op = "exists" },
+        });
+
+        async Task<string?> PostAsync(string path, object body)
+        {
+            var answer = await server.Site.CallAsync(CheckedSite.Key, HttpMethod.Post, "/api/approvals" + path, body);
+            answer.Status.ShouldBeOneOf([200, 201], answer.Text);
+            return answer.Json.GetProperty("id").GetString();
+        }
     }
 
     private static async Task RefuseWebSocketAsync(CheckedSite server)

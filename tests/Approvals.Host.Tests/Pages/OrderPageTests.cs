@@ -52,6 +52,24 @@ public sealed class OrderPageTests : IAsyncLifetime
 
         page.VisibleText().ShouldContain("released the run of request");
         page.VisibleText().ShouldNotContain("Waiting for another run");
+        (await ann.TextAsync(dead)).ShouldContain("Released without a result.");
+    }
+
+    [Fact]
+    public async Task Dead_run_is_released_on_its_own_page_and_then_shows_that()
+    {
+        var dead = await ApproveAsync(await AskAsync(new { title = "Deploy", approvers = Approvers, concurrency = "production" }));
+        (await olga.CallAsync(HttpMethod.Post, $"/api{dead}/start", new { reportsResult = true })).Status.ShouldBe(200);
+        (await ann.TextAsync(dead)).ShouldContain("Release this run");
+        (await ann.TextAsync(dead)).ShouldNotContain("Released without a result");
+
+        var question = await ann.GetAsync(dead + "/release");
+        var page = await LocalSite.FollowAsync(ann, await ann.SubmitAsync(question, dead + "/release", ("reason", "The runner died")));
+
+        page.VisibleText().ShouldContain("Released without a result.");
+        page.VisibleText().ShouldContain("released this run, which had no result");
+        page.VisibleText().ShouldNotContain("holds its concurrency group");
+        page.Text.ShouldNotContain("<p data-started>Started");
     }
 
     [Fact]
@@ -68,7 +86,7 @@ public sealed class OrderPageTests : IAsyncLifetime
         var listed = (await olga.GetAsync("/api/approvals/history?effectiveStatus=revoked")).Json.GetProperty("items");
         foreach (var view in (JsonElement[])[listed.EnumerateArray().ShouldHaveSingleItem(), (await olga.GetAsync("/api" + old)).Json])
             (view.GetProperty("title").GetString(), view.GetProperty("effectiveStatus").GetString()).ShouldBe(("Old build", "revoked"));
-        (await olga.GetAsync("/history.csv?q=old")).Text.ShouldContain(",revoked,");
+        (await olga.GetAsync("/history.csv?q=old")).Text.ShouldContain(",\"revoked\",");
     }
 
     [Fact]

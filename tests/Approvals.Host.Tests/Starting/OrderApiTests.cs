@@ -142,6 +142,27 @@ public sealed class OrderApiTests(RedeemTests.Nodes nodes) : IClassFixture<Redee
     }
 
     [Fact]
+    public async Task Run_is_released_through_its_own_request_by_those_who_may_revoke_it()
+    {
+        var (dead, next, pending) = (await ApprovedAsync(Ci), await ApprovedAsync(Dev), await AskAsync(Dev));
+        (await StartAsync(dead)).Expect(200);
+        (await nodes.Two.PostAsync(Ann, dead.Path("revoke"), Because)).Expect(200);
+        (await ReleaseAsync(User.Of("audrey@company.com", ["auditor"]), dead, dead)).ExpectProblem(403, "forbidden");
+        (await ReleaseAsync(Dev, dead, dead)).ExpectProblem(404, "not-found");
+        (await ReleaseAsync(Dev, pending, pending)).ExpectProblem(409, "not-decided");
+        (await ReleaseAsync(Dev, next, next)).Expect(200).String("running").ShouldBe(dead.Id);
+        var waiting = StartAsync(next, "start?wait=60");
+        await Eventually.Async(() => nodes.Two.Services.GetRequiredService<ChangeFeed>().SubscribedIds.Contains(Guid.Parse(dead.Id)));
+
+        (await ReleaseAsync(Ann, dead, dead)).Expect(200);
+
+        (await waiting).Expect(200);
+        (await ReleaseAsync(Ann, dead, dead)).Expect(200);
+        var events = (await GetAsync(dead, "audit")).Json.GetProperty("items").EnumerateArray();
+        events.Count(entry => entry.GetProperty("type").GetString() == "run-released").ShouldBe(1);
+    }
+
+    [Fact]
     public async Task Release_needs_the_right_to_revoke_and_frees_only_the_named_run()
     {
         var (running, waiting, pending) = (await ApprovedAsync(Ci), await ApprovedAsync(Dev), await AskAsync(Dev));

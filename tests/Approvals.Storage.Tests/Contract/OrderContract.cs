@@ -204,6 +204,24 @@ public abstract class OrderContract : CommandContract
     }
 
     [Fact]
+    public async Task Run_is_blocking_while_it_holds_a_group_with_a_newer_request()
+    {
+        var groups = Services.GetRequiredService<IStartGroups>();
+        await ApprovedAsync();
+        var running = await ApprovedAsync();
+        await RunAsync(running, StartOf("a"));
+        await RunAsync(await PendingAsync(), Some.Reject(Some.Ann));
+        await ApprovedAsync("staging");
+        (await groups.FindBlockingRunsAsync(default)).ShouldBeEmpty();
+
+        await ApprovedAsync();
+        (await groups.FindBlockingRunsAsync(default)).ShouldHaveSingleItem().Id.ShouldBe(running);
+
+        await RunAsync(running, new ApprovalCommand.ReleaseRun(Some.Ann, running, "It died"));
+        (await groups.FindBlockingRunsAsync(default)).ShouldBeEmpty();
+    }
+
+    [Fact]
     public async Task Erasure_removes_the_place_in_the_group()
     {
         var id = await ApprovedAsync();

@@ -55,6 +55,7 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
         new(30, next => next.Deploy()),
         new(15, next => next.Start()),
         new(10, next => next.Release()),
+        new(3, next => next.ReleaseOwn()),
     ];
 
     /// <summary>Chosen for the whole history, because an allowance covers only requests with the same kind of credential.</summary>
@@ -200,6 +201,13 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
         var holds = !random.OneIn(3);
         var text = $"{sender} starts run {run}{(holds ? " with a result" : "")}{(isBesideOlderNode ? " beside an older node" : "")}";
         return On(request, text, (current, found) => current.Start(found, sender, run, isBesideOlderNode, holds));
+    }
+
+    private Step ReleaseOwn()
+    {
+        var request = random.Prefer(world.Requests, running => running.HoldsGroup);
+        var sender = Starter(request);
+        return On(request, $"{sender} releases the request's own run", (current, found) => current.ReleaseOwn(found, sender));
     }
 
     private Step Release()

@@ -62,6 +62,16 @@ internal static class StartServices
         return result.Refusal?.Detail;
     }
 
+    public static string? ReleaseOwn(this World world, TrackedRequest running, Principal sender)
+    {
+        var result = world.Send(running, new ApprovalCommand.ReleaseRun(world.CallerOf(sender), running.Id, "It died"));
+        if (result.Refusal is not null || !running.HoldsGroup)
+            return result.Refusal?.Detail;
+        foreach (var peer in world.PeersOf(running).Where(peer => peer.Run == running.Run))
+            peer.HoldsGroup = false;
+        return null;
+    }
+
     private static Approval WithFault(World world, Approval state, string run) => (world.Fault, state) switch
     {
         (PlantedFault.StartIgnoresRevocation, Approval.Decided decided) => decided with { Revocation = null },
