@@ -217,9 +217,9 @@ internal static class CheckScenarios
         // A restart makes the server count at once.
         await server.StartAsync();
         await server.ShouldWarnAsync($"blocked by 1 run(s): request {dead}");
-        const string Series = "\napprovals_runs_blocking";
+        const string Series = "\napprovals_runs_blocking{} ";
         await Eventually.Async(async () => (await server.TextAsync("/metrics")).Contains(Series, StringComparison.Ordinal));
-        (await server.TextAsync("/metrics")).Split(Series)[1].ShouldStartWith(" 1");
+        (await server.TextAsync("/metrics")).ShouldContain(Series + "1\n");
 
         await PostAsync($"/{dead}/release", new { running = dead, reason = "It died" });
         await server.ShouldPassAsync();

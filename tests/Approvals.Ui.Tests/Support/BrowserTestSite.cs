@@ -121,6 +121,9 @@ public class BrowserTestSite : IAsyncLifetime
     /// <summary>Writes a version of a named policy.</summary>
     public Task PutPolicyAsync(string name, object policy) => SendAsync(HttpMethod.Put, $"{First.Url}/api/policies/{name}", "op@example.com", ["operator"], policy);
 
+    public Task StartAsync(string id, string requester) =>
+        CallAsync(requester, ["requester"], $"{First.Url}/api/approvals/{id}/start", new { reportsResult = true });
+
     public Task LiftAsync(string id) => SendAsync(HttpMethod.Delete, $"{First.Url}/api/freezes/{id}", "op@example.com", ["operator"]);
 
     public Task RetractAsync(string id, string who) => SendAsync(HttpMethod.Delete, $"{First.Url}/api/approvals/{id}/vote", who, ["approver"]);

@@ -44,8 +44,9 @@ internal static class ViewsAgree
     {
         var read = world.Read(request);
         var current = StatusForPrograms(world, request, status);
-        var listed = request.IsApproved && world.IsSuperseded(request) ? EffectiveStatus.Revoked : status;
         var isErased = request.Ledger.Has<ApprovalEvent.Erased>();
+        // An erasure removes the request from its group.
+        var listed = request.IsApproved && !isErased && world.IsSuperseded(request) ? EffectiveStatus.Revoked : status;
         var isStartHeld = status is EffectiveStatus.Approved && !isErased && world.IsFrozen(request) && !world.IsSuperseded(request);
         var hasSuccessor = world.HasSuccessor(request, request.Run);
         var isInOrder = !hasSuccessor && world.RunningBeside(request, request.Run) is null;
