@@ -1,10 +1,19 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 
 namespace Approvals.Host.Tests.EndToEnd;
 
 /// <summary>Uses the starts, concurrency groups and releases that version 0.6.0 stored.</summary>
 public sealed partial class StoredFormatTests
 {
+    /// <summary>Version 0.6.0 did not count its one superseded approval as revoked.</summary>
+    private static JsonElement WithSupersededApproval(JsonElement statistics)
+    {
+        var corrected = JsonNode.Parse(statistics.GetRawText())!;
+        corrected["revoked"] = statistics.GetProperty("revoked").GetInt64() + 1;
+        return JsonSerializer.SerializeToElement(corrected);
+    }
+
     private async Task ContinueStartsAsync(Service service, JsonElement requests)
     {
         var ci = new User("ci", Key);

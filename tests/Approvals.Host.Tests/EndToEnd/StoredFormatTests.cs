@@ -87,6 +87,8 @@ public sealed partial class StoredFormatTests : IDisposable
             now.Expect(line.GetProperty("status").GetInt32());
             if (wasUsableAfterErasure)
                 expected = AsRevoked(expected);
+            if (format == 8 && path.StartsWith("/api/approvals/statistics", StringComparison.Ordinal))
+                expected = WithSupersededApproval(expected);
             differences.AddRange(Compare(path, expected, now.Json, waiting.ContainsKey));
         }
 
