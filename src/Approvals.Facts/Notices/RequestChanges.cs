@@ -91,11 +91,15 @@ public sealed class RequestChanges
         var texts = new Dictionary<string, (string Name, string? Text)>(StringComparer.Ordinal);
         var form = new FormLabels(masked.Form);
         foreach (var fact in RequestFacts.OfMasked(masked with { Highlights = null }, cancellationToken).Artifacts)
-            texts[fact.Pointer] = (form.At(fact.Pointer)?.Label ?? NameOf(fact.Artifact, context), ArtifactText.Of(fact.Artifact));
+            texts[fact.Pointer] = (form.At(fact.Pointer)?.Label ?? NameOf(fact.Artifact, context), TextOf(fact.Artifact));
         if (CheckoutReport.Read(context.Member(CheckoutReport.Member)) is { } checkout)
             texts["/" + CheckoutReport.Member] = ("checkout", checkout.Describe(requester: null));
         return texts;
     }
+
+    /// <summary>A command's fields say where it runs. They repeat context values, which are compared separately.</summary>
+    private static string TextOf(Artifact artifact) =>
+        ArtifactText.Of(artifact.Kind == ArtifactKind.Command ? artifact with { Fields = [] } : artifact);
 
     private static string NameOf(Artifact artifact, JsonElement context) => artifact.Kind switch
     {

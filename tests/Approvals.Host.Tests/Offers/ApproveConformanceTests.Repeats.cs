@@ -134,6 +134,18 @@ public sealed partial class ApproveConformanceTests
         page.ShouldMatch($"(?s)Show the difference.*- +{EveryRow}.*[+] +{OneRow}");
     }
 
+    [Fact]
+    public async Task Same_command_in_another_directory_is_not_a_changed_command()
+    {
+        string[] command = ["./deploy.sh"];
+        await places.VoteAsync(await AskAsync("moved", new { command, workingDirectory = "/builds/1" }), "reject", Reason);
+
+        var id = await AskAsync("moved", new { command, workingDirectory = "/builds/2" });
+
+        var texts = await ShouldShowAsync(id, "from /builds/1 to /builds/2");
+        texts.ShouldAllBe(text => !text.Contains("The command changed"));
+    }
+
     [Theory]
     [InlineData(377)]
     [InlineData(4_000)]
