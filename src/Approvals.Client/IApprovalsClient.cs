@@ -55,11 +55,11 @@ public interface IApprovalsClient
     Task<Approval> StartReportingResultAsync(Guid id, string? runKey = null, CancellationToken cancellationToken = default);
 
     /// <summary>Frees a concurrency group from a run that has died without a result. It does not stop that run.</summary>
-    /// <param name="id">The approval that waits.</param>
-    /// <param name="running">Its <see cref="Approval.Running"/>. If that run has already ended, nothing changes.</param>
+    /// <param name="id">The request of the dead run, or an approval that waits for it.</param>
+    /// <param name="running">The request of the dead run. If that run has already ended, nothing changes.</param>
     /// <param name="reason">Why, 1 to 4000 characters.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
-    /// <returns>The approval that waited.</returns>
+    /// <returns>The approval that <paramref name="id"/> names.</returns>
     /// <exception cref="ApprovalsException">403 unless the caller may revoke the approval, or 409 or 410 if it cannot start.</exception>
     Task<Approval> ReleaseAsync(Guid id, Guid running, string reason, CancellationToken cancellationToken = default);
 

@@ -29,7 +29,7 @@ internal static class Examples
         $"approvals comment {Id} --body \"Is there a rollback plan?\"",
         $"approvals cancel {Id} --reason \"Replaced by build 4712.\"",
         $"approvals revoke {Id} --reason \"Approved the wrong build.\"",
-        $"approvals release {Id} --running 5d90a3f6 --reason \"The runner was lost.\"",
+        $"approvals release {Id} --reason \"The runner was lost.\"",
         Status,
         "approvals list --mine",
         "approvals list --policy production-deploy",

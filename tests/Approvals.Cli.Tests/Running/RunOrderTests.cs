@@ -83,6 +83,21 @@ public sealed class RunOrderTests(RealService service) : IClassFixture<RealServi
         Deployed.ShouldBe(["v1", "v2", "v3"]);
     }
 
+    [Fact]
+    public async Task Killed_run_is_released_by_its_own_ID_before_any_request_waits()
+    {
+        var (killed, id) = await ApprovedAsync("ci", "mkfifo finish; echo running >&2; cat finish");
+        await killed.SaysAsync("running\n");
+        await killed.SendToGroupAsync("KILL");
+
+        var release = await scripts.RunAsync($"approvals release {id} --reason 'The runner was lost.'");
+
+        release.Exit.ShouldBe(0, release.Error);
+        release.Error.ShouldContain($"Request {id} no longer holds the group.");
+        var (next, _) = await ApprovedAsync("ci", "echo v2 >>deployed.log");
+        (await next.EndAsync()).Exit.ShouldBe(0);
+    }
+
     private async Task<(Shell Job, string Id)> ApprovedAsync(string requester, string command)
     {
         var job = scripts.Start(
