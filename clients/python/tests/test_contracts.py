@@ -2,7 +2,19 @@
 
 import unittest
 
-from approvals import Approval, Receipt
+from approvals import Approval, CreateApproval, Receipt
+
+
+class Sources(unittest.TestCase):
+    def test_source_is_sent_and_read(self) -> None:
+        commit = {"id": "a" * 40, "at": "2026-01-31T09:30:00.000Z"}
+        source = {"ref": "main", "commits": [commit]}
+        body = CreateApproval("Deploy", source=source).to_json()
+        self.assertEqual(body["source"], source)
+        read = Approval(body).source
+        assert read is not None
+        self.assertEqual(read.commits[0].at.minute, 30)
+        self.assertIsNone(read.commits[0].subject)
 
 
 class Votes(unittest.TestCase):

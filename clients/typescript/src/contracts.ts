@@ -99,6 +99,8 @@ export interface CreateApproval {
   alsoStartedBy?: readonly Principal[] | undefined;
   /** A newer request with the same text replaces a pending one. */
   concurrency?: string | undefined;
+  /** The commits that ship. Approvers are warned if they go back in the concurrency group. Needs server 0.7.0. */
+  source?: Source | undefined;
   /** How long an approval counts; absent: for ever. */
   validForMs?: number | null | undefined;
   /** The start time, with an offset, such as `date.toISOString()`. Needs server 0.5.0. */
@@ -111,6 +113,23 @@ export interface CreateApproval {
   notifyUsers?: readonly string[] | undefined;
   notifyChannels?: readonly string[] | undefined;
   callback?: string | undefined;
+}
+
+/** The commits that a request ships, as its requester reports them. They are not part of the context or its hash. */
+export interface Source {
+  /** The URL of the Git remote. */
+  repository?: string | null | undefined;
+  ref?: string | null | undefined;
+  /** The commit and up to 29 first-parent ancestors, newest first. An item of a list has only the first commit. */
+  commits: readonly SourceCommit[];
+}
+
+export interface SourceCommit {
+  /** The full hash. */
+  id: string;
+  subject?: string | null | undefined;
+  /** The committer time, with an offset. */
+  at: string;
 }
 
 /** The part of a reason that programs can rely on. */
@@ -213,6 +232,8 @@ export interface Approval {
   starters?: Starters | null;
   /** null unless the requester authenticated with a workload token. Servers before 0.3.0 omit it. */
   workload?: Workload | null;
+  /** Omitted if the requester reported none, and before server 0.7.0. */
+  source?: Source | null;
   approvers: Principal[];
   stages: Stage[];
   stage: number;

@@ -135,6 +135,9 @@ public sealed record Approval
     /// <summary>The concurrency group, in which a newer request replaces an older one; null if there is none.</summary>
     public string? Concurrency { get; set; }
 
+    /// <summary>The commits that ship; null if the requester reported none, and before server 0.7.0.</summary>
+    public Source? Source { get; set; }
+
     /// <summary>What people see first; empty when neither the requester nor the policy says it.</summary>
     public IReadOnlyList<Highlight> Highlights { get; set; } = [];
 

@@ -40,6 +40,9 @@ public sealed record CreateApproval
     /// </summary>
     public string? Concurrency { get; set; }
 
+    /// <summary>The commits that ship. Approvers are warned if they go back in the concurrency group. Needs server 0.7.0.</summary>
+    public Source? Source { get; set; }
+
     /// <summary>How many milliseconds an approval counts, at least 1; null: for ever.</summary>
     public long? ValidForMs { get; set; }
 

@@ -222,6 +222,23 @@ class Starters(JsonObject):
     """The sentence that approvers read."""
 
 
+class SourceCommit(JsonObject):
+    """A commit of a `Source`, with its committer time."""
+
+    id: str
+    subject: Optional[str]
+    at: datetime.datetime
+
+
+class Source(JsonObject):
+    """The commits that a request ships, as its requester reports them."""
+
+    repository: Optional[str]
+    ref: Optional[str]
+    commits: List[SourceCommit]
+    """Newest first. An item of a list has only the first commit."""
+
+
 class ReportedResult(JsonObject):
     """What happened when the approved action ran, as the requester reports."""
 
@@ -259,6 +276,8 @@ class Approval(JsonObject):
     """None unless the requester authenticated with a workload token."""
     policy: Optional[PolicyReference]
     concurrency: Optional[str]
+    source: Optional[Source]
+    """None if the requester reported none, and before server 0.7.0."""
     link: Optional[str]
     valid_until: Optional[datetime.datetime]
     """After this time it counts no more; None: it counts for ever."""
@@ -388,8 +407,8 @@ class CreateApproval:
 
     Only `title` is required. The service's default holds for what is None;
     for `timeout_ms` that is 0, and None means never. Values inside of
-    `stages`, `escalation`, `auto_approve`, `auto_reject`, `inputs` and
-    `highlights` are written as in POST /api/approvals.
+    `stages`, `escalation`, `auto_approve`, `auto_reject`, `inputs`,
+    `highlights` and `source` are written as in POST /api/approvals.
     """
 
     title: str
@@ -425,6 +444,8 @@ class CreateApproval:
     also_started_by: Optional[Sequence[str]] = None
     not_before: Optional[datetime.datetime] = None
     """The start time, with a time zone. Needs server 0.5.0."""
+    source: Optional[Mapping[str, Any]] = None
+    """The commits that ship. Needs server 0.7.0."""
 
     def to_json(
         self, default: Callable[[Any], Any] = refuse

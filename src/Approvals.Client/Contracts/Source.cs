@@ -1,0 +1,14 @@
+namespace Approvals.Client.Contracts;
+
+/// <summary>The commits that a request ships, as its requester reports them. They are not part of the context or its hash.</summary>
+public sealed record Source
+{
+    /// <summary>The URL of the Git remote, in at most 500 characters.</summary>
+    public string? Repository { get; set; }
+
+    /// <summary>The branch or tag, in at most 300 characters.</summary>
+    public string? Ref { get; set; }
+
+    /// <summary>The commit and up to 29 first-parent ancestors, newest first. An item of a list has only the first commit.</summary>
+    public IReadOnlyList<SourceCommit> Commits { get; set; } = [];
+}
