@@ -129,16 +129,20 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
         && earlier.Context.Member("command").HasValue()
         && JsonElement.DeepEquals(earlier.Context.Member("command"), request.Context!.Value.Member("command"));
 
-    /// <summary>Version 0.5.0 pinned only some of the files that a command names, so its request must be replaced too.</summary>
+    /// <summary>Version 0.5.0 pinned fewer files, and 0.6.0 showed fewer SQL files, so their requests must be replaced too.</summary>
     private static bool NamesFewerFiles(Approval earlier, CreateApproval request)
     {
         var now = request.Context!.Value;
         return earlier.Context.ValueKind == JsonValueKind.Object
             && JsonNode.DeepEquals(WithoutFiles(earlier.Context), WithoutFiles(now))
-            && NamesIn(now).Except(NamesIn(earlier.Context), StringComparer.Ordinal).Any();
+            && FilesIn(now).Any(file => !FilesIn(earlier.Context).Any(before => Covers(before, file)));
 
-        static IEnumerable<string?> NamesIn(JsonElement context) =>
-            context.Member(CommandFiles.Member).Items().Select(file => file.Member("name").AsString());
+        static IEnumerable<JsonElement> FilesIn(JsonElement context) => context.Member(CommandFiles.Member).Items();
+
+        static bool Covers(JsonElement before, JsonElement file) =>
+            before.Member("name").AsString() == file.Member("name").AsString() && (IsCode(before) || !IsCode(file));
+
+        static bool IsCode(JsonElement file) => file.Member("content").HasValue() || file.Member("runs").HasValue();
 
         static JsonObject WithoutFiles(JsonElement context)
         {

@@ -3,7 +3,7 @@ using Approvals.Testing;
 
 namespace Approvals.Cli.Tests.Running;
 
-/// <summary>Resumes what the CLI of version 0.4.0 has started. Its approvals do not cover the checkout.</summary>
+/// <summary>Resumes what an earlier CLI has started. The approvals of version 0.4.0 do not cover the checkout.</summary>
 [Trait("Tier", "System")]
 public sealed class EarlierRunTests(RealService service) : IClassFixture<RealService>, IDisposable
 {
@@ -15,7 +15,7 @@ public sealed class EarlierRunTests(RealService service) : IClassFixture<RealSer
 
     private readonly RunScripts scripts = new(service);
 
-    private static string EarlierCli => Path.Combine(Path.GetDirectoryName(ReleasedServer.Of("0.4.0"))!, "cli", "approvals");
+    private static string EarlierCli => CliOf("0.4.0");
 
     public void Dispose() => scripts.Dispose();
 
@@ -65,4 +65,19 @@ public sealed class EarlierRunTests(RealService service) : IClassFixture<RealSer
         await scripts.Ann.ApproveAsync(id);
         (await resumed.EndAsync()).Exit.ShouldBe(0, resumed.Error);
     }
+
+    [Fact]
+    public async Task Request_that_only_named_an_SQL_file_is_replaced_by_one_that_shows_it()
+    {
+        var line = $"run --approver group:ops --idempotency-key {Guid.NewGuid()} --wait-for 1s -- true '.read 0042.sql'";
+        var earlier = await scripts.RunAsync($"echo 'DROP TABLE orders;' > 0042.sql; {CliOf("0.6.0")} {line}");
+
+        var resumed = await scripts.RunAsync($"approvals {line}");
+
+        resumed.Exit.ShouldBe(13, resumed.Error);
+        ((string?)(await scripts.Ann.GetAsync(Approver.IdIn(earlier.Error)!))["status"]).ShouldBe("cancelled");
+        (await scripts.Ann.GetAsync(Approver.IdIn(resumed.Error)!)).ToJsonString().ShouldContain("DROP TABLE orders;");
+    }
+
+    private static string CliOf(string version) => Path.Combine(Path.GetDirectoryName(ReleasedServer.Of(version))!, "cli", "approvals");
 }

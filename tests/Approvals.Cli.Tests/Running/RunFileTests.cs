@@ -58,6 +58,11 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
         { "-- sh -c 'cat 00*.sql'", "shown 0042.sql", "0042.sql", 14 },
         { "-- sh -c 'cat 00*.sql'", "shown 0042.sql", "0043.sql", 14 },
         { "-- psql -f0042.sql", "shown 0042.sql", "0042.sql", 14 },
+        { "-- sqlite3 shop.db '.read 0042.sql'", "exempt shop.db, shown 0042.sql", "0042.sql", 14 },
+        { """-- sh -c 'psql -c "\i 0042.sql"'""", "shown 0042.sql", "0042.sql", 14 },
+        { "-- sqlite3 shop.db '.read user.sql'", "exempt shop.db, hidden user.sql", "user.sql", 14 },
+        { "--no-attach -- sqlite3 shop.db '.read 0042.sql'", "exempt shop.db, hidden 0042.sql", "0042.sql", 14 },
+        { "-- sqlite3 shop.db '.output 0042.sql' .dump", "exempt shop.db, named 0042.sql", "0042.sql", 14 },
         { "-- psql -f user.sql", "hidden user.sql", "user.sql", 14 },
         { "-- terraform apply -auto-approve", "", "main.tf", 14 },
         { "-- sh -c 'cd sub && ./deploy.sh'", "named sub, hidden ./deploy.sh, hidden sub/./deploy.sh", "sub/deploy.sh", 14 },
@@ -101,6 +106,17 @@ public sealed class RunFileTests(RealService service) : IClassFixture<RealServic
         approval["context"]!.ToJsonString().ShouldNotMatch($"{Secret}|[0-9a-f]{{64}}");
         foreach (var shown in files.Split(", ").Where(file => file.StartsWith("shown ", StringComparison.Ordinal)))
             run.Error.Split(" Approvers see ")[1].Split('\n')[0].ShouldContain(shown["shown ".Length..]);
+    }
+
+    [Fact]
+    public async Task SQL_file_inside_an_argument_is_shown_with_its_warning()
+    {
+        const string Migration = "mkdir migrations; echo 'DROP TABLE orders;' > migrations/0042.sql";
+        var (_, id) = await scripts.ApproveAfterAsync($"{Files}{Migration}; {Ask} -- sqlite3 db '.read migrations/0042.sql'", "true");
+
+        var content = await scripts.Ann.GetAsync($"{id}/content");
+        content["artifacts"]!.ToJsonString().ShouldContain("DROP TABLE orders;");
+        content["warnings"]!.ToJsonString().ShouldMatch("(?i)drop");
     }
 
     [Theory]

@@ -166,10 +166,14 @@ internal sealed class CommandScan(string start, ShellPaths shellPaths, PathScrip
 
     private void ReadArguments(string program, ArraySegment<string> words)
     {
+        // In "sqlite3 shop.db '.output shop.sql' .dump", the file holds the data of an earlier run.
+        var mayDump = words.Any(IsAboutDump);
         foreach (var (index, word) in words.Index())
         {
             foreach (var value in ArgumentPaths.ValuesOf(word))
                 Add(value, path => RoleOfArgument(program, path), isScript: MayRun(program, value));
+            foreach (var part in ArgumentPaths.PartsOf(InShell(word)).Where(part => FileKinds.IsSql(part) && !mayDump))
+                Add(part, path => RoleOfArgument(program, path));
             // A database has no signature while it is empty, or if it is encrypted.
             var isDatabase = index == 0 && program is "sqlite" or "duckdb";
             ReadData(word, previous: index == 0 ? "" : words[index - 1], isDatabase);
@@ -215,9 +219,11 @@ internal sealed class CommandScan(string start, ShellPaths shellPaths, PathScrip
     {
         // A dump program writes its SQL file, which holds the data of an earlier run.
         if (FileKinds.IsSql(path))
-            return program.Contains("dump", StringComparison.Ordinal) ? null : FileRole.Code;
+            return IsAboutDump(program) ? null : FileRole.Code;
         return FileKinds.IsScript(path) ? FileRole.UnshownCode : null;
     }
+
+    private static bool IsAboutDump(string word) => word.Contains("dump", StringComparison.Ordinal);
 
     private static string SubstitutionIn(string word)
     {
