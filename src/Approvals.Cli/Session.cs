@@ -5,6 +5,8 @@ using Approvals.Cli.Arguments;
 using Approvals.Cli.Errors;
 using Approvals.Cli.Login;
 using Approvals.Cli.Output;
+using Approvals.Cli.Pins;
+using Approvals.Cli.Running;
 using Approvals.Cli.Running.Ci;
 using Approvals.Cli.Service;
 using Approvals.Client;
@@ -61,6 +63,9 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
     /// <summary>All requests of the command share them, so that it learns only once what the server accepts.</summary>
     public RunStarters Starters => field ??= RunStarters.Of(environment);
 
+    /// <summary>In CI, it also reads a checkout of another user.</summary>
+    public Git Git => field ??= new Git(Environment("PATH"), trustsOwner: CiFacts.IsInCi(Environment));
+
     public SignalRouter Signals { get; init; } = new();
 
     /// <summary>The root of the service, with a slash at the end; null before the first connection.</summary>
@@ -82,6 +87,10 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
     public bool IsPersonal { get; private set; }
 
     public string? Environment(string name) => environment(name) is { Length: > 0 } value ? value : null;
+
+    /// <summary>Adds the commits of the working directory's checkout to requests.</summary>
+    public RunSource CreateSource(bool withSubjects = true) =>
+        new(new CheckoutSource(Git, Environment, Time) { WithSubjects = withSubjects }.ReadFor);
 
     public bool IsJson(ParseResult parsed) => parsed.GetValue(format) == "json";
 
@@ -275,7 +284,9 @@ internal sealed class LastAnswer
         protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
         {
             var response = await base.SendAsync(request, cancellationToken);
-            if (response.IsSuccessStatusCode && response.Content.Headers.ContentType?.MediaType == "application/json")
+            // A request's content is only read for the log, and is never a command's result.
+            var isResult = request.RequestUri!.Segments is not [.., "approvals/", _, "content"];
+            if (isResult && response.IsSuccessStatusCode && response.Content.Headers.ContentType?.MediaType == "application/json")
             {
                 await response.Content.LoadIntoBufferAsync(cancellationToken);
                 last.Json = await response.Content.ReadAsStringAsync(cancellationToken);

@@ -76,6 +76,10 @@ public sealed class ApprovalsClient : IApprovalsClient
     public Task<Approval> ReleaseAsync(Guid id, Guid running, string reason, CancellationToken cancellationToken = default) => ChangeAsync(
         Call.Post(PathOf(id, "/release"), new ReleaseBody(running, reason), ClientJson.Default.ReleaseBody), cancellationToken);
 
+    /// <inheritdoc cref="GoingBackWarning.ReadAsync"/>
+    internal Task<string?> ReadGoingBackWarningAsync(Approval approval, CancellationToken cancellationToken) =>
+        new GoingBackWarning(exchange, options).ReadAsync(approval, cancellationToken);
+
     /// <summary>Like <see cref="StartAsync"/>, but throws instead of waiting, and retries only as other calls do.</summary>
     internal Task<Approval> StartNowAsync(Guid id, string runKey, CancellationToken cancellationToken) =>
         StartCall.SendAsync(repeater, id, runKey, reportsResult: false, cancellationToken);

@@ -57,6 +57,7 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
     /// </returns>
     public async Task<(Approval Approval, int Code)> DecideAsync(Approval approval, CancellationToken cancellationToken)
     {
+        await RequestCreation.NoteGoingBackAsync(session.Terminal, client, approval, cancellationToken);
         approval = await WaitAndCheckAsync(approval, cancellationToken);
         var isWithdrawn = approval.Status == ApprovalStatus.Pending && cancelsOnExit;
         if (isWithdrawn)

@@ -47,6 +47,7 @@ internal static class RequestCommand
             if (isWaiting)
                 await SignInExpiry.CheckAsync(session, session.PatientApi(parsed), request, parsed.GetValue(limit), cancellationToken);
             var client = isWaiting ? session.PatientClient(parsed) : session.Client(parsed);
+            var source = session.CreateSource();
             var chosen = parsed.GetValue(key) ?? Guid.NewGuid().ToString("N");
             using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
             await using var parent = isWithdrawn ? ParentProcess.OnEnd(stop.Cancel) : null;
@@ -56,11 +57,15 @@ internal static class RequestCommand
             if (isWaiting)
                 return await new DecisionWait(session, client, parsed.GetValue(limit), isWithdrawn, parsed.GetValue(audience)).RunAsync(parsed, approval, stop.Token);
             session.Print(parsed, ApprovalView.Details(approval, session.PageOf(approval.Id)));
+            await RequestCreation.NoteGoingBackAsync(session.Terminal, client, approval, cancellationToken);
             session.Terminal.TellNotes();
             return ExitCodes.Ok;
 
             Task<Approval> CreateAsync(CreateApproval body, string name, CancellationToken token) =>
-                RequestCreation.KeepStartTimeAsync(body, options.StartDelayOf(parsed), sent => client.CreateAsync(sent, name, token));
+                RequestCreation.KeepStartTimeAsync(body, options.StartDelayOf(parsed), timed => SendAsync(timed, name, token));
+
+            Task<Approval> SendAsync(CreateApproval body, string name, CancellationToken token) =>
+                source.SendAsync(body, sent => client.CreateAsync(sent, name, token));
         });
         return command;
     }

@@ -1,6 +1,7 @@
 using Approvals.Cli.Output;
 using Approvals.Client;
 using Approvals.Client.Contracts;
+using Approvals.Common.Text;
 
 namespace Approvals.Cli.Commands;
 
@@ -69,6 +70,14 @@ internal static class RequestCreation
         {
             return await create(request with { NotBefore = earlier.NotBefore });
         }
+    }
+
+    /// <summary>Adds a note if the request goes back to an older commit.</summary>
+    public static async Task NoteGoingBackAsync(
+        Terminal terminal, ApprovalsClient client, Approval approval, CancellationToken cancellationToken)
+    {
+        if (await client.ReadGoingBackWarningAsync(approval, cancellationToken) is { } warning)
+            terminal.Note(HiddenCharacters.MarkLine(warning));
     }
 
     private static string HowToRepeat(string key) =>

@@ -49,7 +49,8 @@ internal sealed class RequestOptions
 
     private readonly Option<string?> concurrency = new("--concurrency")
     {
-        Description = "What is deployed where, such as shop-production. Runs with the same value start in order, and the newest wins.",
+        Description = "What is deployed where, such as shop-production. Runs with the same value start in order, and the newest wins. "
+            + "In a Git checkout, the request lists the latest commits.",
         HelpName = "TEXT",
     };
 

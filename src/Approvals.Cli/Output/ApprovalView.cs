@@ -17,12 +17,15 @@ internal static class ApprovalView
     /// <param name="content">Null to show the context as JSON.</param>
     public static IRenderable Details(Approval approval, Uri page, RequestContent? content = null) => Format.Facts(
         ("Title", Format.Text(approval.Title)),
+        ("Commit", Format.Text(SourceText.Commit(approval.Source))),
+        ("Concurrency", Format.Text(approval.Concurrency)),
         ("Status", new Text(approval.IsFrozen ? FrozenStatus : StatusOf(approval), StyleOf(approval))),
         ("Hold", Format.Text((approval.Hold ?? approval.StartHold)?.Describe())),
         ("Start time", Format.Text(Format.Time(approval.NotBefore))),
         ("Start by", Format.Text(Format.Time(approval.WindowEnd))),
         ("Decision", Format.Text(approval.Decision is { } made ? DecisionWords.Of(made) : null)),
         ("Warnings", Lines(content?.Warnings ?? [])),
+        ("Changes", Lines(SourceText.Changes(content?.Changes))),
         ("Approved with", approval.Decision is { Outcome: ApprovalStatus.Approved } given ? ValuesOf(approval, given.Inputs) : null),
         (approval.Administration == true ? "Applied" : "Started", Format.Text(StartOf(approval))),
         ("Result", ResultOf(approval)),
@@ -39,7 +42,6 @@ internal static class ApprovalView
         ("Voting", Format.Text(approval.Starters?.Summary)),
         ("Policy", Format.Text(PolicyOf(approval.Policy))),
         ("Workflow", Format.Text(string.Join(" / ", new[] { approval.WorkflowId, approval.JobId }.OfType<string>()))),
-        ("Concurrency", Format.Text(approval.Concurrency)),
         ("Link", Format.Text(approval.Link)),
         ("Tags", Format.Text(string.Join(", ", approval.Tags.Select(tag => $"{tag.Key}={tag.Value}")))),
         ("Routing", Lines(RoutingOf(approval.Routing, approval.SkippedStages))),
@@ -91,7 +93,7 @@ internal static class ApprovalView
         ["Id", "Title", "Created", "To stop"],
         approval =>
         [
-            IdOf(approval), Format.Line(approval.Title), Format.Line(Format.Distance(approval.CreatedAt)),
+            IdOf(approval), TitleOf(approval), Format.Line(Format.Distance(approval.CreatedAt)),
             Format.Line(approval.Status == ApprovalStatus.Pending ? "cancel" : "revoke"),
         ]);
 
@@ -100,12 +102,15 @@ internal static class ApprovalView
         ["Id", "Title", "Outcome", "By", "Decided"],
         approval =>
         [
-            IdOf(approval), Format.Line(approval.Title), Format.Line(StatusOf(approval), StyleOf(approval)),
+            IdOf(approval), TitleOf(approval), Format.Line(StatusOf(approval), StyleOf(approval)),
             Format.Line(DecisionWords.Decider(approval.Decision)), Format.Line(Format.Distance(approval.Decision?.At)),
         ]);
 
-    private static IRenderable TitleOf(Approval approval, bool hasWarning) =>
-        hasWarning ? Format.Line($"{ListNotes.WarningMark} {approval.Title}", new Style(Color.Yellow)) : Format.Line(approval.Title);
+    private static IRenderable TitleOf(Approval approval, bool hasWarning = false)
+    {
+        var title = SourceText.ListTitle(approval);
+        return hasWarning ? Format.Line($"{ListNotes.WarningMark} {title}", new Style(Color.Yellow)) : Format.Line(title);
+    }
 
     /// <summary>Results and workloads get a column only if a listed request has one. These columns come last, so the others never move.</summary>
     private static RequestTable List(IReadOnlyList<Approval> approvals, List<string> headers, Func<Approval, List<IRenderable>> cellsOf)

@@ -144,7 +144,7 @@ internal sealed class Checkout
     /// <summary>The options that turn off every configured filter, which Git would start to compare a file.</summary>
     private List<string> WithoutFilters(string root)
     {
-        var keys = Entries(root, ["config", "--list", "--name-only", "-z"])
+        var keys = git.ReadSettings(root, cancellationToken).ConvertAll(setting => setting.Key)
             .FindAll(key => key.StartsWith("filter.", StringComparison.Ordinal));
         if (keys.Exists(key => key.AsSpan().ContainsAny('=', '\uFFFD')))
             throw new IOException("the repository has a filter that cannot be turned off");

@@ -15,6 +15,7 @@ internal sealed class Git(string? searchPath, bool trustsOwner)
         ["core.fsmonitor=", "core.hooksPath=/dev/null", "core.untrackedCache=false", "core.trustctime=true", "core.checkStat=default"];
 
     private readonly ConcurrentDictionary<string, string[]> locations = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, List<KeyValuePair<string, string>>> latestSettings = new(StringComparer.Ordinal);
 
     /// <returns>The nearest directory that contains <c>.git</c>, starting with this one; null if there is none.</returns>
     public static string? FindRoot(string directory)
@@ -51,6 +52,22 @@ internal sealed class Git(string? searchPath, bool trustsOwner)
         var remedy = reply.TrustCommand is null ? "" : $". If you trust its owner, run \"{reply.TrustCommand}\"";
         throw new IOException($"Git failed ({cause}){remedy}");
     }
+
+    /// <summary>Reads the configuration of a checkout.</summary>
+    /// <exception cref="IOException">Git is not installed or has failed.</exception>
+    public List<KeyValuePair<string, string>> ReadSettings(string root, CancellationToken cancellationToken)
+    {
+        var entries = Read(root, ["config", "--list", "-z"], cancellationToken).Split('\0', StringSplitOptions.RemoveEmptyEntries);
+        var settings = entries.Select(entry => entry.Split('\n', 2))
+            .Select(parts => KeyValuePair.Create(parts[0], parts.ElementAtOrDefault(1) ?? ""))
+            .ToList();
+        latestSettings[root] = settings;
+        return settings;
+    }
+
+    /// <summary>Like <see cref="ReadSettings"/>, but starts no process if the configuration has been read before.</summary>
+    public List<KeyValuePair<string, string>> LatestSettingsOf(string root) =>
+        latestSettings.GetValueOrDefault(root) ?? ReadSettings(root, CancellationToken.None);
 
     /// <summary>
     /// Git before 2.38 ignores <c>safe.directory</c> on the command line, but no version checks the owner of a repository that it is given.
@@ -105,6 +122,8 @@ internal sealed class Git(string? searchPath, bool trustsOwner)
                 StandardOutputEncoding = Encoding.UTF8,
                 Environment = { ["GIT_OPTIONAL_LOCKS"] = "0", ["GIT_ALLOW_PROTOCOL"] = "", ["LC_ALL"] = "C" },
             };
+            // Grafts change a commit's parents in one clone only. Git ignores a graft file that cannot exist.
+            start.Environment["GIT_GRAFT_FILE"] = "/dev/null/grafts";
             // Inside a Git hook, these variables would redirect every call to the hook's repository.
             foreach (var name in (string[])["GIT_DIR", "GIT_WORK_TREE", "GIT_INDEX_FILE", "GIT_COMMON_DIR", "GIT_CONFIG"])
                 start.Environment.Remove(name);

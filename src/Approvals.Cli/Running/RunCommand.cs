@@ -45,7 +45,7 @@ internal sealed class RunCommand(Session session)
 
     private readonly Option<bool> hidesCode = new("--no-attach")
     {
-        Description = "Do not send the content of the command's script and SQL files. They stay pinned.",
+        Description = "Do not send commit subjects, or the content of the command's script and SQL files. The files stay pinned.",
     };
 
     private readonly Option<string?> key = new("--idempotency-key")
@@ -104,9 +104,8 @@ internal sealed class RunCommand(Session session)
         if (parsed.GetValue(dryRun) && (parsed.GetValue(wait) || parsed.GetValue(limit) is not null))
             throw new UsageException("--dry-run cannot be combined with --wait or --wait-for.");
         var program = Executable.Find(line[0], session.Environment("PATH"));
-        var git = new Git(session.Environment("PATH"), trustsOwner: CiFacts.IsInCi(session.Environment));
-        var facts = CiFacts.Read(session.Environment, git);
-        var (additions, pinned) = await DescribeAsync(parsed, line, git, facts?.Commit, cancellationToken);
+        var facts = CiFacts.Read(session.Environment, session.Git);
+        var (additions, pinned) = await DescribeAsync(parsed, line, facts?.Commit, cancellationToken);
         var request = await options.ReadAsync(parsed, session.Terminal, additions, cancellationToken);
         var mayBeResumed = parsed.GetValue(key) is not null || parsed.GetValue(limit) is not null;
         if (mayBeResumed && CiFacts.IsInCi(session.Environment))
@@ -129,7 +128,7 @@ internal sealed class RunCommand(Session session)
 
         await SignInExpiry.CheckAsync(session, api, request, parsed.GetValue(limit), cancellationToken);
         var client = session.PatientClient(parsed);
-        var asking = new RunRequest(session, client, api, parsed.GetValue(key))
+        var asking = new RunRequest(session, client, api, session.CreateSource(!parsed.GetValue(hidesCode)), parsed.GetValue(key))
         {
             Limit = parsed.GetValue(limit),
             StartDelay = options.StartDelayOf(parsed),
@@ -173,7 +172,7 @@ internal sealed class RunCommand(Session session)
     }
 
     private async Task<(RequestAdditions Additions, RunPins Pins)> DescribeAsync(
-        ParseResult parsed, List<string> line, Git git, string? ciCommit, CancellationToken cancellationToken)
+        ParseResult parsed, List<string> line, string? ciCommit, CancellationToken cancellationToken)
     {
         var given = parsed.GetValue(pins) ?? [];
         var choices = new FileChoices(parsed.GetValue(attached) ?? [], parsed.GetValue(unpinned) ?? [], !parsed.GetValue(hidesCode))
@@ -185,7 +184,7 @@ internal sealed class RunCommand(Session session)
         StandardInputUse.RequireSingle([.. read, (attached.Name, choices.IsAttached("-") ? "-" : null)]);
         var hasInput = session.Terminal.HasProcessInput && !read.Exists(file => StandardInputUse.IsStandardInput(file.Path));
         var input = hasInput ? CommandInput.Find(CiFacts.IsInCi(session.Environment)) : null;
-        var pinned = new RunPins(session, line, choices, git);
+        var pinned = new RunPins(session, line, choices, session.Git);
         var members = await pinned.PinAsync(given, input, ciCommit, cancellationToken);
         members.Insert(0, "command", new JsonArray([.. line.Select(word => JsonValue.Create(word))]));
         members.Insert(1, "workingDirectory", Environment.CurrentDirectory);

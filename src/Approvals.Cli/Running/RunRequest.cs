@@ -16,7 +16,7 @@ namespace Approvals.Cli.Running;
 
 /// <summary>Creates or resumes the request of <c>approvals run</c>, and waits for its decision.</summary>
 /// <param name="givenKey">The user's idempotency key; null if there is none.</param>
-internal sealed class RunRequest(Session session, ApprovalsClient client, ServiceApi api, string? givenKey)
+internal sealed class RunRequest(Session session, ApprovalsClient client, ServiceApi api, RunSource source, string? givenKey)
 {
     /// <summary>How the request differs from the one that has its key.</summary>
     private string? conflict;
@@ -84,12 +84,15 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
     {
         try
         {
-            return await RequestCreation.CreateAsync(session, request, CreateAsync, Key, mayWithdraw: true, cancellationToken);
+            return await RequestCreation.CreateAsync(session, request, CreateWithSourceAsync, Key, mayWithdraw: true, cancellationToken);
         }
         catch (ApprovalsException reused) when (reused.Code == ErrorCodes.IdempotencyKeyReused)
         {
             throw new InvalidOperationException(conflict, reused);
         }
+
+        Task<Approval> CreateWithSourceAsync(CreateApproval body, string next, CancellationToken stop) =>
+            source.SendAsync(body, sent => CreateAsync(sent, next, stop));
     }
 
     /// <summary>A key resumes no pending request with other initiators, because this run's initiators could vote on it.</summary>

@@ -3,7 +3,6 @@ using System.Text.Json;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Errors;
 using Approvals.Cli.Output;
-using Approvals.Cli.Pins;
 using Approvals.Cli.Pins.Files;
 using Approvals.Cli.Running.Ci;
 using Approvals.Cli.Service;
@@ -73,22 +72,26 @@ internal static class WorkflowCommand
             }
 
             using var signals = new JobSignals(session.Signals);
-            var git = new Git(session.Environment("PATH"), trustsOwner: CiFacts.IsInCi(session.Environment));
-            var facts = CiFacts.Read(session.Environment, git);
+            var facts = CiFacts.Read(session.Environment, session.Git);
             var written = FileChoices.WrittenWith(options.JournalFile);
             var choices = new FileChoices([], parsed.GetValue(unpinned) ?? [], ShowsCode: true)
             {
                 Pinned = parsed.GetValue(pinned) ?? [],
                 Written = written,
             };
-            var shell = new ShellJobHandler(parsed.GetValue(commands), signals, choices, git, facts?.Commit);
+            var shell = new ShellJobHandler(parsed.GetValue(commands), signals, choices, session.Git, facts?.Commit);
             foreach (var type in types)
                 orchestrator.RegisterHandler(type, shell);
             var endsWithCiJob = CiFacts.IsInCi(session.Environment) && parsed.GetValue(runId) is null;
             using var cancelled = new CancellationTokenSource();
             await using var watch = endsWithCiJob && session.Terminal.HasProcessInput ? new CiJobWatch(cancelled.Cancel) : null;
             var ciJob = endsWithCiJob ? new CiJob(() => watch?.Check(), cancelled.Token) : null;
-            var approvals = new ApprovalJobHandler(session.PatientClient(parsed)) { Starters = session.Starters, CiJob = ciJob };
+            var approvals = new ApprovalJobHandler(session.PatientClient(parsed))
+            {
+                Starters = session.Starters,
+                Source = session.CreateSource(),
+                CiJob = ciJob,
+            };
             orchestrator.RegisterHandler(ApprovalType, approvals);
             if (orchestrator.Validate(workflow) is { Count: > 0 } errors)
                 throw new UsageException(string.Join(Environment.NewLine, errors));

@@ -13,6 +13,9 @@ internal sealed record RequestContent(IReadOnlyList<string> Warnings, IReadOnlyL
     /// <summary>True if the values have the labels and formats of a request form.</summary>
     public bool HasForm { get; init; }
 
+    /// <summary>Null if the request has no source.</summary>
+    public SourceChanges? Changes { get; init; }
+
     /// <returns>Null if the server is older than version 0.4.0.</returns>
     public static async Task<RequestContent?> ReadAsync(ServiceApi api, Approval approval, CancellationToken cancellationToken)
     {

@@ -32,6 +32,9 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
 
     internal RunStarters Starters { get; init; } = new([]);
 
+    /// <summary>If set, gates that have a <c>concurrency</c> report what they ship.</summary>
+    internal RunSource? Source { get; init; }
+
     /// <summary>If set, pending requests are cancelled with this job or with the run. Otherwise they stay resumable.</summary>
     internal CiJob? CiJob { get; init; }
 
@@ -53,6 +56,8 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
         request.Concurrency = GateOrder.ConcurrencyOf(request, run);
         if (ContextReferences.FindMissing(run.Job, run.Dependencies) is { } missing)
             return JobResult.Failure(missing);
+        // The job key below is not a concurrency group of the workflow's author.
+        var source = config.Concurrency is null ? null : Source;
         var key = run.IdempotencyKey;
         var values = ContextReferences.ValuesOf(run.Job, run.Dependencies);
         if (values is { } referenced)
@@ -64,7 +69,8 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
             request.Concurrency ??= run.IdempotencyKey;
         }
 
-        var result = await AskAsync(request, key, run, cancellationToken).ConfigureAwait(false);
+        var requests = new JobRequests(client, run, request, key, Starters, source);
+        var result = await AskAsync(requests, run, cancellationToken).ConfigureAwait(false);
         if (result.Status != JobStatus.Succeeded)
             return result;
         var output = ToJson(ApprovalOutput.Of(result) with { Context = values, CommandsHash = run.Scope?.Commands.Hash });
@@ -106,9 +112,8 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
             await client.CommentAsync(id, text, cancellationToken: cancellationToken).ConfigureAwait(false);
     }
 
-    private async Task<JobResult> AskAsync(CreateApproval request, string key, JobRun run, CancellationToken cancellationToken)
+    private async Task<JobResult> AskAsync(JobRequests requests, JobRun run, CancellationToken cancellationToken)
     {
-        var requests = new JobRequests(client, run, request, key, Starters);
         for (var renewals = 0; ; renewals++)
         {
             var result = await DecideAsync(requests, run, cancellationToken).ConfigureAwait(false);
@@ -179,12 +184,15 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
         try
         {
             approval = await CreateAsync(requests, stop.Token).ConfigureAwait(false);
+            var warning = await client.ReadGoingBackWarningAsync(approval, needed.Token).ConfigureAwait(false);
             if (approval.Status == ApprovalStatus.Pending && approval.Hold?.Ready != true)
             {
                 var approvers = approval.Progress?.WaitingOn is { Count: > 0 } names ? string.Join(", ", names) : "any approver";
                 run.Report($"approval {approval.Id} is waiting for {approvers}: {client.PageOf(approval.Id)}");
             }
 
+            if (warning is not null)
+                run.Report(warning);
             requests.ReportStarters();
             if (approval.IsWaiting || approval.IsFrozen)
                 approval = await WaitForDecisionAsync(approval, run, needed.Token).ConfigureAwait(false);

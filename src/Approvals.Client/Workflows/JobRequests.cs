@@ -7,7 +7,8 @@ namespace Approvals.Client.Workflows;
 
 /// <summary>Creates, finds and withdraws the requests of one approval job.</summary>
 /// <param name="request">The request without the commands that it covers.</param>
-internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateApproval request, string key, RunStarters starters)
+internal sealed class JobRequests(
+    ApprovalsClient client, JobRun run, CreateApproval request, string key, RunStarters starters, RunSource? source)
 {
     private static readonly TimeSpan WithdrawalTimeout = TimeSpan.FromSeconds(10);
 
@@ -41,7 +42,7 @@ internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateAppr
                 if (await FindRefusalAsync(cancellationToken).ConfigureAwait(false) is { } refused)
                     return refused;
                 var approval = await starters
-                    .CreateAsync(request, next, (body, name) => SendAsync(body, name, cancellationToken), notes.Add)
+                    .CreateAsync(request, next, (body, name) => SendWithSourceAsync(body, name, cancellationToken), notes.Add)
                     .ConfigureAwait(false);
                 // An earlier attempt of this run cancelled the request. That was not a decision, so this attempt asks again.
                 if (WasCancelledByRun(approval))
@@ -130,6 +131,13 @@ internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateAppr
     }
 
     private static bool IsDeclined(Approval approval) => approval.Status is ApprovalStatus.Rejected or ApprovalStatus.Cancelled;
+
+    private Task<Approval> SendWithSourceAsync(CreateApproval body, string next, CancellationToken cancellationToken)
+    {
+        if (source is null)
+            return SendAsync(body, next, cancellationToken);
+        return source.SendAsync(body, sent => SendAsync(sent, next, cancellationToken));
+    }
 
     private async Task<Approval> SendAsync(CreateApproval body, string next, CancellationToken cancellationToken)
     {

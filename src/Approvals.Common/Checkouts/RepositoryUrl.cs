@@ -20,11 +20,13 @@ public sealed partial record RepositoryUrl(string? Host, string Path)
         return new RepositoryUrl(host.Success ? host.Value : null, match.Groups["path"].Value);
     }
 
-    /// <summary>Removes the user name and password of a URL. The user name of an SSH URL is no secret, and stays.</summary>
-    public static string WithoutCredentials(string text) => UserInfo().Replace(text, "");
+    /// <summary>Removes a URL's user name, password, query and fragment. The user name of an SSH URL is no secret, and stays.</summary>
+    public static string WithoutCredentials(string text) => Credentials().Replace(text, "");
 
-    [GeneratedRegex(@"(?<=https?://).*@|(?<=://)[^@]*:.*@", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, Timeout.Infinite)]
-    private static partial Regex UserInfo();
+    [GeneratedRegex(
+        @"(?<=https?://).*@|(?<=://)[^@]*:.*@|\A[^/]*:[^/]*@|[?#].*",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant, Timeout.Infinite)]
+    private static partial Regex Credentials();
 
     [GeneratedRegex(
         """

@@ -54,6 +54,22 @@ public sealed class OlderServerStartTests : IAsyncLifetime
         (run.Exit, File.Exists(scripts.Folder.PathOf("deployed"))).ShouldBe((0, true), run.Error);
     }
 
+    [Theory]
+    [InlineData($"{RunScripts.Ask} --concurrency shop -- true")]
+    [InlineData("approvals request --title Deploy --approver group:ops --concurrency shop --wait")]
+    [InlineData("approvals workflow run ../w.json")]
+    public async Task Request_from_a_checkout_is_created_without_its_source(string command)
+    {
+        using var scripts = new RunScripts(service);
+        scripts.Folder.Write("w.json", """
+            {"id":"w","jobs":[{"id":"gate","type":"approval","config":{"title":"Deploy","approvers":["group:ops"],"concurrency":"shop"}}]}
+            """);
+
+        var (run, _) = await scripts.ApproveAfterAsync(RunSourceTests.Shop + command, "true");
+
+        run.Exit.ShouldBe(0, run.Error);
+    }
+
     [Fact]
     public async Task Later_job_waits_for_a_freeze_that_began_after_the_first()
     {

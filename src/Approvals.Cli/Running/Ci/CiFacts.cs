@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Approvals.Cli.Pins;
+using Approvals.Common.Checkouts;
 
 namespace Approvals.Cli.Running.Ci;
 
@@ -67,16 +68,10 @@ internal sealed partial record CiFacts(string? Commit, string? Ref, string? Repo
         return new CiFacts(
             jenkins("GIT_COMMIT") ?? git.TryRead(".", "rev-parse", "-q", "--verify", "HEAD"),
             jenkins("BRANCH_NAME") ?? branch ?? git.TryRead(".", "symbolic-ref", "-q", "--short", "HEAD"),
-            RemotePath().Match(remote ?? "") is { Success: true } match ? match.Groups["path"].Value : null,
+            RepositoryUrl.Parse(remote) is { Host: not null } url ? url.Path : null,
             jenkins("BUILD_URL"));
     }
 
     [GeneratedRegex(@"^https?://[^\s@]+$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex WebAddress();
-
-    /// <summary>The path of a remote URL, such as acme/shop. An unusual URL does not match, because its path might be a password.</summary>
-    [GeneratedRegex(
-        @"^([a-z+]+://([^/?#]*@)?[\w.-]+(:[0-9]+)?/|(?!.*://)([^/?#]*@)?[\w.-]+:/?)(?<path>[\w.~%+/-]+?)(\.git)?/*([?#][^@]*)?$",
-        RegexOptions.ExplicitCapture, Timeout.Infinite)]
-    private static partial Regex RemotePath();
 }
