@@ -20,7 +20,7 @@ REQUEST = {
 }
 
 
-def generate(checkout: pathlib.Path, count: int) -> None:
+def generate(checkout: pathlib.Path, count: int, commits: int) -> None:
     """Commits the files. Importing them as one pack is much faster."""
     def git(*arguments: str, text: str = "") -> None:
         subprocess.run(
@@ -34,8 +34,15 @@ def generate(checkout: pathlib.Path, count: int) -> None:
         path = f"src/module{number // FILES_PER_DIRECTORY}/file{number}.txt"
         content = f"This is file {number}.\n"
         commit.append(f"M 644 inline {path}\ndata {len(content)}\n{content}")
+    for number in range(1, commits):
+        subject = f"Change number {number} of the benchmark"
+        commit.append(
+            "\ncommit refs/heads/main\n"
+            f"committer Bench <bench@example.com> {number} +0000\n"
+            f"data {len(subject)}\n{subject}\n")
     checkout.mkdir()
     git("init", "--quiet", "--initial-branch=main")
+    git("remote", "add", "origin", "https://git.example.com/acme/shop.git")
     git("fast-import", "--quiet", text="".join(commit))
     git("reset", "--quiet", "--hard")
     # Git rereads every file that is as recent as the index.
@@ -108,19 +115,25 @@ def main() -> None:
         "baseline", nargs="?",
         help="the path of another CLI; default: the same with --no-pin .")
     parser.add_argument("--files", type=int, default=100_000)
+    parser.add_argument("--commits", type=int, default=1)
+    parser.add_argument(
+        "--concurrency", action="store_true",
+        help="name a concurrency group, so that the CLI reports its commits")
     parser.add_argument("--pairs", type=int, default=7)
     parser.add_argument(
         "--named", choices=["file", "directory"],
         help="name an ignored file of 5 GiB, or a directory with the files")
     options = parser.parse_args()
-    pinned = [os.path.abspath(options.cli), "run"]
+    words = ["run", "--concurrency=shop"] if options.concurrency else ["run"]
+    pinned = [os.path.abspath(options.cli), *words]
     baseline = (
-        [os.path.abspath(options.baseline), "run"] if options.baseline
+        [os.path.abspath(options.baseline), *words] if options.baseline
         else [*pinned, "--no-pin", "."])
     with contextlib.ExitStack() as cleanup:
         folder = pathlib.Path(
             cleanup.enter_context(tempfile.TemporaryDirectory())).resolve()
-        generate(folder / "checkout", 1 if options.named else options.files)
+        files = 1 if options.named else options.files
+        generate(folder / "checkout", files, options.commits)
         if options.named:
             generate_output(folder / "checkout", options.named, options.files)
         server = Server(options.assembly, Sqlite(folder), folder, cleanup)
