@@ -68,6 +68,8 @@ public static class DemoCommand
 
         foreach (var policy in script.Policies)
             await stage.WriteAsync(policy);
+        foreach (var service in script.Services)
+            await stage.AddKeyAsync(service, agent: null);
         // One after the other, because a request is compared with those that were approved before it.
         foreach (var request in script.Requests)
             await stage.PlayAsync(request);
@@ -116,6 +118,12 @@ internal sealed class DemoStage(HttpClient http, DemoScript script, JwtOptions j
             await SendAsync(HttpMethod.Put, OperatorName, "/api/policies/" + policy.Name, JsonNode.Parse(version.GetRawText()));
     }
 
+    public async Task AddKeyAsync(string name, JsonNode? agent)
+    {
+        var key = new JsonObject { ["name"] = name, ["roles"] = new JsonArray("requester"), ["agent"] = agent };
+        tokens[name] = (await SendAsync(HttpMethod.Post, OperatorName, "/api/keys", key)).GetProperty("key").GetString()!;
+    }
+
     public async Task PlayAsync(DemoRequest request)
     {
         // Only within the service, because messages through channels that nobody has configured would fail.
@@ -136,8 +144,7 @@ internal sealed class DemoStage(HttpClient http, DemoScript script, JwtOptions j
     public async Task PlayAsync(DemoAgent agent)
     {
         await SendAsync(HttpMethod.Put, OperatorName, "/api/policies/" + agent.Name, JsonNode.Parse(agent.Policy.GetRawText()));
-        var key = new JsonObject { ["name"] = agent.Name, ["roles"] = new JsonArray("requester"), ["agent"] = JsonNode.Parse(agent.Profile.GetRawText()) };
-        tokens[agent.Name] = (await SendAsync(HttpMethod.Post, OperatorName, "/api/keys", key)).GetProperty("key").GetString()!;
+        await AddKeyAsync(agent.Name, JsonNode.Parse(agent.Profile.GetRawText()));
         foreach (var (calls, arguments) in agent.Calls.SelectMany(calls => calls.All.Take(calls.Open), (calls, arguments) => (calls, arguments)))
         {
             var call = new ToolCall { Name = calls.Tool, Arguments = arguments.EnumerateObject().ToDictionary(argument => argument.Name, argument => argument.Value, StringComparer.Ordinal) };

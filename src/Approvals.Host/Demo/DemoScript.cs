@@ -3,9 +3,10 @@ using System.Text.Json.Serialization;
 
 namespace Approvals.Host.Demo;
 
-/// <summary>The people, named policies, agents and requests in <c>demo.json</c>.</summary>
+/// <summary>The people, services, named policies, agents and requests in <c>demo.json</c>.</summary>
 public sealed record DemoScript(
     IReadOnlyList<DemoPerson> People,
+    IReadOnlyList<string> Services,
     IReadOnlyList<DemoPolicy> Policies,
     IReadOnlyList<DemoAgent> Agents,
     IReadOnlyList<DemoRequest> Requests)

@@ -1,0 +1,45 @@
+using System.Text.Json.Nodes;
+using Approvals.Cli.Tests.Support;
+
+namespace Approvals.Cli.Tests.Running;
+
+/// <summary>The demo's deployment, which is also the README's picture, must look like a real one.</summary>
+[Trait("Tier", "System")]
+[Trait("Gate", "CI")]
+public sealed class DemoDeploymentTests(RealService service) : IClassFixture<RealService>
+{
+    private const string Job = """
+        printf '#!/bin/sh\n' > deploy.sh; chmod +x deploy.sh; git add .
+        git -c user.name=a -c user.email=a@example.com commit -q -m 'Add a script'
+        export CI=true GITHUB_ACTIONS=true GITHUB_SERVER_URL=https://github.com GITHUB_REPOSITORY=acme/shop GITHUB_RUN_ID=1
+        export GITHUB_SHA=$(git rev-parse HEAD) GITHUB_REF=refs/heads/main
+
+        """;
+
+    [Fact]
+    public async Task Demo_deployments_have_the_members_that_approvals_run_sends()
+    {
+        using var scripts = new RunScripts(service);
+        var run = await scripts.RunAsync($"{RunSourceTests.Shop}{Job}{RunScripts.Ask} --concurrency demo --wait-for 1s -- ./deploy.sh");
+        run.Exit.ShouldBe(13, run.Error);
+        var real = await scripts.Ann.GetAsync(Approver.IdIn(run.Error)!);
+
+        var demo = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(Built.Root, "src/Approvals.Host/Demo/demo.json")))!;
+        var deployments = demo["requests"]!.AsArray().Select(request => request!["body"]!).Where(body => body["source"] is not null).ToList();
+
+        deployments.ShouldNotBeEmpty();
+        foreach (var deployment in deployments)
+        {
+            ((string?)deployment["title"]).ShouldBe((string?)real["title"]);
+            PathsIn(deployment["context"]).ShouldBe(PathsIn(real["context"]), ignoreOrder: true);
+            PathsIn(deployment["source"]).ShouldBe(PathsIn(real["source"]), ignoreOrder: true);
+        }
+    }
+
+    private static IEnumerable<string> PathsIn(JsonNode? node) => node switch
+    {
+        JsonObject members => members.SelectMany(member => PathsIn(member.Value).Select(path => $"/{member.Key}{path}")),
+        JsonArray { Count: > 0 } items => PathsIn(items[0]),
+        _ => [""],
+    };
+}
