@@ -25,7 +25,8 @@ public sealed class DemoDeploymentTests(RealService service) : IClassFixture<Rea
         var real = await scripts.Ann.GetAsync(Approver.IdIn(run.Error)!);
 
         var demo = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(Built.Root, "src/Approvals.Host/Demo/demo.json")))!;
-        var deployments = demo["requests"]!.AsArray().Select(request => request!["body"]!).Where(body => body["source"] is not null).ToList();
+        var bodies = demo["requests"]!.AsArray().Select(request => request!["body"]!);
+        var deployments = bodies.Where(body => body["source"] is not null).ToList();
 
         deployments.ShouldNotBeEmpty();
         foreach (var deployment in deployments)
