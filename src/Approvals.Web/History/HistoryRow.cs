@@ -1,7 +1,6 @@
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
-using Approvals.Facts.Sources;
 
 namespace Approvals.Web.History;
 
@@ -19,11 +18,7 @@ public sealed record HistoryRow(Guid Id, long Version, string Title)
     public static IEnumerable<HistoryRow> Of(ApprovalList list, bool belongs = false) =>
     [
         .. list.Items.OfType<Approval.Decided>().Select(approval =>
-            new HistoryRow(approval.Id, approval.Version, SourceText.AppendChange(approval.Request.Title, approval.Request))
-            {
-                Decided = approval,
-                Belongs = belongs,
-            }),
+            new HistoryRow(approval.Id, approval.Version, approval.Request.Title) { Decided = approval, Belongs = belongs }),
         .. list.Unreadable.Select(approval =>
             new HistoryRow(approval.Id, approval.Version, approval.Title) { Unreadable = approval, Belongs = belongs }),
     ];
