@@ -3,6 +3,7 @@ using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Reporting;
 using Approvals.Domain.Sources;
+using Approvals.Domain.Starting;
 using Approvals.Facts.Summary;
 
 namespace Approvals.Facts.Notices;
@@ -24,7 +25,7 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     public Approval.Decided? Rejection => field ??= Known.OfType<Approval.Decided>()
         .Where(other => other is { Erased: false, Decision: { Outcome: Outcome.Rejected, Cause: Cause.Votes or Cause.Override } })
         .Where(other => (IsIdentical(other) || IsPrevious(other) || IsAlike(other)) && !IsSettled(other))
-        .MaxBy(other => (IsIdentical(other) || IsPrevious(other), other.Decision.At));
+        .MaxBy(other => (!AreForOtherServices(approval, other), IsIdentical(other) || IsPrevious(other), other.Decision.At));
 
     /// <summary>An approval of the same request by a person. People rarely report a start, so the approval itself counts.</summary>
     public Approval.Decided? Duplicate => field ??= Known.OfType<Approval.Decided>()
@@ -200,8 +201,15 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     private static bool IsApproved(Approval other) =>
         other is Approval.Decided { Erased: false, Revocation: null, Decision.Outcome: Outcome.Approved };
 
-    private bool IsSettled(Approval.Decided rejected) => !IsPrevious(rejected) && related.OfType<Approval.Decided>().Any(later =>
-        IsApproved(later) && later.Decision.At > rejected.Decision.At && (IsIdentical(rejected) ? IsIdentical(later) : IsAlike(later)));
+    private bool IsSettled(Approval.Decided rejected) => !IsPrevious(rejected) && related.OfType<Approval.Decided>()
+        .Where(later => IsApproved(later) && later.Decision.At > rejected.Decision.At && !AreForOtherServices(later, rejected))
+        .Any(later => IsIdentical(rejected) ? IsIdentical(later) : IsAlike(later));
+
+    /// <summary>The deployments of several services or environments often share a title, and differ only in their concurrency.</summary>
+    private static bool AreForOtherServices(Approval one, Approval other) =>
+        one.Request.Concurrency != other.Request.Concurrency
+        && GroupKey.Of(one.Request) is not null
+        && GroupKey.Of(other.Request) is not null;
 
     private bool IsPrevious(Approval other) =>
         HasSameRequester(other) && approval.Request.Tags.GetValueOrDefault(PreviousTag) == other.Id.ToString();
@@ -243,7 +251,7 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     private bool HasSameText(Approval other) =>
         other.Request.Title == approval.Request.Title && other.Request.Description == approval.Request.Description;
 
-    private bool IsAlike(Approval other) => HasSameOrigin(other)
+    private bool IsAlike(Approval other) => HasSameOrigin(other) && !AreForOtherServices(approval, other)
         && (other.Request.Title == approval.Request.Title
             || (other.Request.ContextHash == approval.Request.ContextHash && approval.Request.Context.Parse().Members().Any()));
 

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Approvals.Application.Reading;
 using Approvals.Domain;
+using Approvals.Domain.Starting;
 using Approvals.Facts;
 using Approvals.Facts.Notices;
 using Approvals.Storage.Keys;
@@ -25,6 +26,7 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
             hash = $"%{request.ContextHash}%",
             content = SameContentSql.ContentOf(request),
             anyTitle = RunIdentity.HasCommand(request) || ManualRequests.HasAmount(request),
+            groupKey = GroupKey.Of(request) ?? "",
             policy = request.Policy?.Name ?? "",
             previous = Guid.TryParse(request.Tags.GetValueOrDefault(RequestNotices.PreviousTag), out var named) ? named : approval.Id,
         };
@@ -64,6 +66,10 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
               ORDER BY decided_at DESC LIMIT 3) rejected
             UNION SELECT id FROM (
               SELECT id FROM recent WHERE status = 'approved' AND title = @Title ORDER BY decided_at DESC LIMIT 1) approved
+            UNION SELECT id FROM (
+              SELECT id FROM recent n WHERE status = 'approved' AND title = @Title AND @groupKey <> ''
+                AND (SELECT r.group_key FROM approval_requests r WHERE r.id = n.id) = @groupKey
+              ORDER BY decided_at DESC LIMIT 1) approved_in_group
             UNION SELECT id FROM (
               SELECT id FROM recent n WHERE status = 'approved' AND (title = @Title OR @anyTitle)
                 AND (SELECT r.request LIKE @hash FROM approval_requests r WHERE r.id = n.id)
