@@ -62,7 +62,7 @@ public sealed class RequestNoticeReader(
         var names = ShownNames.WholeOf(named, fullNames);
         var group = groups is null ? null : await groups.FindAsync(approval, token);
         var order = OrderNotices.Of(approval with { Group = group });
-        var goingBack = (await changes.ReadAsync(approval, token))?.Warnings ?? [];
-        return [.. restore, .. goingBack, .. order, .. notices.List(departed, names, token), .. remarks.List(names)];
+        var shipped = (await changes.ReadAsync(approval, token))?.Notices ?? [];
+        return [.. restore, .. shipped, .. order, .. notices.List(departed, names, token), .. remarks.List(names)];
     }
 }

@@ -1,3 +1,4 @@
+using Approvals.Agents.ToolCalls;
 using Approvals.Client.Contracts;
 using Approvals.Common.Checkouts;
 using Approvals.Common.Text;
@@ -7,6 +8,8 @@ namespace Approvals.Cli.Output;
 /// <summary>Describes what a request ships, with credentials masked. The caller escapes the texts, which are the requester's.</summary>
 internal static class SourceText
 {
+    private const int LongestListedSubject = 80;
+
     /// <summary>Such as <c>./deploy.sh · shop-production: Skip 3-D Secure</c>. Without a source, it is only the title.</summary>
     public static string ListTitle(Approval approval)
     {
@@ -14,7 +17,7 @@ internal static class SourceText
             return approval.Title;
         var subject = first.Subject is null ? $"commit {CheckoutReport.Short(first.Id)}" : Credentials.Mask(first.Subject);
         var service = approval.Concurrency is null ? "" : $"{approval.Concurrency}: ";
-        return $"{approval.Title} · {service}{subject}";
+        return $"{approval.Title} · {service}{CallTitle.Cut(subject, LongestListedSubject)}";
     }
 
     /// <summary>The commit that ships; null without a source.</summary>

@@ -10,6 +10,9 @@ public sealed record SourceComparison(CommitOrder Order, IReadOnlyList<SourceCom
 {
     public static SourceComparison Unknown { get; } = new(CommitOrder.Unknown, [], IsByAncestry: false);
 
+    /// <summary>How many of the other request's commits follow their newest shared commit. Zero if they list no shared commit.</summary>
+    public int Missing { get; init; }
+
     public bool IsBehind => Order == CommitOrder.Behind;
 
     /// <param name="other">Null if the other request is no longer stored.</param>
@@ -17,6 +20,18 @@ public sealed record SourceComparison(CommitOrder Order, IReadOnlyList<SourceCom
     {
         if (approval.Request.Source is not { } own || other?.Request.Source is not { } theirs || !IsSameRepository(own, theirs))
             return Unknown;
+        var missing = own.Commits.Any(theirs.Lists) ? theirs.Commits.TakeWhile(commit => !own.Lists(commit)).Count() : 0;
+        return Compare(approval, other) with { Missing = missing };
+    }
+
+    /// <summary>A committer's clock can be wrong, so a time in the future counts as the time at which the request was created.</summary>
+    public static DateTimeOffset TimeOf(SourceCommit commit, Approval approval) =>
+        commit.At < approval.CreatedAt ? commit.At : approval.CreatedAt;
+
+    private static SourceComparison Compare(Approval approval, Approval other)
+    {
+        var own = approval.Request.Source!;
+        var theirs = other.Request.Source!;
         if (own.Head.Id == theirs.Head.Id)
             return new SourceComparison(CommitOrder.Same, [], IsByAncestry: true);
         if (theirs.Lists(own.Head))
@@ -38,10 +53,6 @@ public sealed record SourceComparison(CommitOrder Order, IReadOnlyList<SourceCom
             : own.Commits.TakeWhile(commit => TimeOf(commit, approval) > theirTime);
         return new SourceComparison(CommitOrder.Ahead, [.. added], IsByAncestry: false);
     }
-
-    /// <summary>A committer's clock can be wrong, so a time in the future counts as the time at which the request was created.</summary>
-    public static DateTimeOffset TimeOf(SourceCommit commit, Approval approval) =>
-        commit.At < approval.CreatedAt ? commit.At : approval.CreatedAt;
 
     /// <summary>
     /// Hosts are not compared, because SSH often reaches a server under another name. Some servers also have another path for SSH, so

@@ -1,3 +1,4 @@
+using System.Text;
 using Approvals.Common.Checkouts;
 using Approvals.Domain.Requests;
 
@@ -22,7 +23,8 @@ internal static class ComparisonLink
     /// <summary>A self-hosted platform is recognized by the URL of a CI run in the same repository.</summary>
     private static (string Site, string? Route)? FromRunLink(string? link, RepositoryUrl repository)
     {
-        if (!Uri.TryCreate(link, UriKind.Absolute, out var run))
+        // Pages show the host, and other letters could imitate a known one.
+        if (!Uri.TryCreate(link, UriKind.Absolute, out var run) || !Ascii.IsValid(run.Host))
             return null;
         var site = $"{run.Scheme}://{run.Authority}";
         if (run.AbsolutePath.StartsWith($"/{repository.Path}/actions/runs/", StringComparison.OrdinalIgnoreCase))

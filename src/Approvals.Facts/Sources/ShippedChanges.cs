@@ -21,6 +21,9 @@ public sealed class ShippedChanges(Approval approval, LastRun? lastRun, IReadOnl
 
     public Source Source => approval.Request.Source!;
 
+    /// <inheritdoc cref="SourceText.ServiceOf"/>
+    public string? Service => SourceText.ServiceOf(approval.Request);
+
     /// <summary>The request's own commit, followed by the others since the last run.</summary>
     public IReadOnlyList<SourceCommit> Commits => comparison.Added.Count > 0 ? comparison.Added : [Source.Head];
 
@@ -50,13 +53,26 @@ public sealed class ShippedChanges(Approval approval, LastRun? lastRun, IReadOnl
         {
             List<RequestNotice> warnings = [];
             if (comparison.IsBehind)
-                warnings.Add(GoesBackFrom(lastRun!.Approval!, " and ran last." + Failure));
+                warnings.Add(GoesBackFrom(lastRun!.Approval!, " and ran last." + Undone + Failure));
             var waiting = earlier.Where(other => SourceComparison.Of(approval, other).IsBehind)
                 .Where(other => warnings.Count == 0 || other.Request.Source!.Head.Id != LastCommit!.Id)
                 .MaxBy(other => SourceComparison.TimeOf(other.Request.Source!.Head, other));
             if (waiting is not null)
-                warnings.Add(GoesBackFrom(waiting, ". The request for that commit can still start, but not after this one."));
+                warnings.Add(GoesBackFrom(waiting, ". Its request can still start. If this one starts first, that request is superseded."));
             return warnings;
+        }
+    }
+
+    /// <summary>The warnings for approvers. A newer commit on another branch does not go back, but it can still undo the last run.</summary>
+    public IReadOnlyList<RequestNotice> Notices
+    {
+        get
+        {
+            if (comparison.IsBehind || comparison.Missing == 0)
+                return Warnings;
+            var statement = $"The last run's commit {CheckoutReport.Short(LastCommit!.Id)} is not on this branch";
+            var detail = $". Unless it was merged, this request leaves out {Quantity.Of(comparison.Missing, "commit")} of that run.";
+            return [new RequestNotice(statement) { Detail = detail }, .. Warnings];
         }
     }
 
@@ -73,13 +89,24 @@ public sealed class ShippedChanges(Approval approval, LastRun? lastRun, IReadOnl
                 { Order: CommitOrder.Same } => "The last run had the same commit.",
                 { Order: CommitOrder.Behind } => $"This commit is older than that of {last}.",
                 { Order: CommitOrder.Ahead, IsByAncestry: true } => $"{count} since {last}.",
+                { Order: CommitOrder.Ahead, Missing: > 0 } => $"{count} since this branch diverged from that of {last}.",
                 { Order: CommitOrder.Ahead } => $"The list may be incomplete, because the reported history does not include {last}.",
                 _ => $"It is unknown whether this commit is newer or older than that of {last}.",
             };
         }
     }
 
-    private string Failure => lastRun?.Approval is Approval.Decided { Result.Outcome: ResultOutcome.Failed } ? " That run failed." : "";
+    private string Undone => comparison.Missing == 0 ? "" : $" It leaves out {Quantity.Of(comparison.Missing, "commit")} of that run.";
+
+    private string Failure
+    {
+        get
+        {
+            if (lastRun?.Approval is not Approval.Decided { Result.Outcome: ResultOutcome.Failed })
+                return "";
+            return comparison.Order == CommitOrder.Ahead ? " That run failed, so its changes may ship now too." : " That run failed.";
+        }
+    }
 
     private static RequestNotice GoesBackFrom(Approval other, string detail)
     {

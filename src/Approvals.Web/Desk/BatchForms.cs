@@ -3,6 +3,7 @@ using Approvals.Application.Commands;
 using Approvals.Application.Journal;
 using Approvals.Application.Protection;
 using Approvals.Application.Reading;
+using Approvals.Application.Review;
 using Approvals.Application.Stranding;
 using Approvals.Domain;
 using Approvals.Domain.Agreement;
@@ -10,7 +11,6 @@ using Approvals.Domain.Participants;
 using Approvals.Domain.Requests;
 using Approvals.Facts.Notices;
 using Approvals.Facts.Offers;
-using Approvals.Facts.Sources;
 using Approvals.Http.Answers;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
@@ -135,6 +135,7 @@ internal static class BatchForms
         HttpContext context, IApprovalReader reader, TimeProvider time, List<BatchEntry> entries, IFormCollection form)
     {
         var isRejection = form["verdict"] == "reject";
+        var changes = context.RequestServices.GetRequiredService<ShippedChangesReader>();
         var found = new List<BatchItem>();
         var leftOut = form[BatchModel.LeftOutField].ToString().Split(' ', StringSplitOptions.RemoveEmptyEntries);
         foreach (var entry in entries.Concat(leftOut.Select(id => new BatchEntry(id, form["verdict"]))).Take(BatchBody.MaxDecisions))
@@ -146,7 +147,7 @@ internal static class BatchForms
             var item = new BatchItem(context.DatabaseClock().ViewOf(approval), $"{entry.Id}:{entry.Revision}", Warning: null)
             {
                 Starters = approval is Approval.Pending ? StartersView.SummaryOf(approval.Request) : null,
-                Change = SourceText.ChangeOf(approval.Request),
+                Changes = await changes.ReadAsync(approval, context.RequestAborted),
                 State = context.DatabaseClock().SummaryOf(approval),
                 Summary = RowSummary.Of(approval.Request, context.RequestAborted),
                 Obstacle = leftOut.Contains(entry.Id, StringComparer.Ordinal) ? ReviewIndividually : null,

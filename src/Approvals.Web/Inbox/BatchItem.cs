@@ -1,5 +1,6 @@
 using Approvals.Domain;
 using Approvals.Domain.Agreement;
+using Approvals.Facts.Sources;
 using Approvals.Facts.Summary;
 using Approvals.Web.Offers;
 
@@ -19,8 +20,8 @@ public sealed record BatchItem(ApprovalView View, string Ticket, string? Warning
     /// <inheritdoc cref="ShownRequest.BlockingNotices"/>
     public IReadOnlyList<string> BlockingNotices { get; init; } = [];
 
-    /// <summary>The service and subject of a request with a source; otherwise null.</summary>
-    public string? Change { get; init; }
+    /// <summary>What the request ships; null if it has no source.</summary>
+    public ShippedChanges? Changes { get; init; }
 
     public required RequestSummary State { get; init; }
 

@@ -49,6 +49,7 @@ public sealed class SourceComparisonTests
         var hotfix = Shipping(Commit(9, minutesAgo: 1), Commit(8, minutesAgo: 30), Commit(1, minutesAgo: 50));
 
         SourceComparison.Of(hotfix, main).Added.Select(commit => commit.Subject).ShouldBe(["Change 9", "Change 8"]);
+        SourceComparison.Of(hotfix, main).Missing.ShouldBe(2);
     }
 
     [Theory]

@@ -15,7 +15,11 @@ public sealed partial class ApproveConformanceTests
         foreach (var place in ApprovePlaces.All)
         {
             var output = await places.ReadAsync(place, id);
-            System.Net.WebUtility.HtmlDecode(output.Text).ShouldContain("shop-named: Skip <3-D> Secure", customMessage: place);
+            string[] phrases = place == ApprovePlaces.Bulk
+                ? ["shop-named", "Skip <3-D> Secure", "Change 2", "2 commits since the last run"]
+                : ["shop-named: Skip <3-D> Secure"];
+            foreach (var phrase in phrases)
+                System.Net.WebUtility.HtmlDecode(output.Text).ShouldContain(phrase, customMessage: place);
             output.OffersApprove.ShouldBeTrue(place);
         }
 
@@ -78,6 +82,43 @@ public sealed partial class ApproveConformanceTests
 
         await ShouldShowAsync(slow, "This request goes back from commit c2c2c2c", "can still start");
         (await places.ReadPageAsync("/approvals/" + newer)).ShouldNotContain("A newer request");
+    }
+
+    [Fact]
+    public async Task Newer_commit_on_another_branch_warns_of_what_it_leaves_out()
+    {
+        await DeployAsync(await AskToShipAsync("shop-branch", Sources.At(3)));
+        object[] commits =
+        [
+            new { id = Sources.IdOf(9), subject = "Hotfix", at = "2020-04-01T00:00:00Z" },
+            new { id = Sources.IdOf(1), subject = "Change 1", at = "2020-03-02T09:01:00Z" },
+        ];
+
+        var hotfix = await AskToShipAsync("shop-branch", new { repository = Sources.Shop, commits });
+
+        var texts = await ShouldShowAsync(hotfix, "c3c3c3c is not on this branch", "leaves out 2 commits of that run");
+        texts.ShouldAllBe(text => !text.Contains("goes back"));
+        await DeployAsync(hotfix);
+    }
+
+    [Fact]
+    public async Task Rejection_belongs_to_its_service_and_environment()
+    {
+        await places.VoteAsync(await AskForAsync("api-production", "a"), "reject", new { reason = "Not before the migration" });
+        await places.VoteAsync(await AskForAsync("api-staging", "a"), "approve", new { });
+
+        await ShouldShowAsync(await AskForAsync("api-production", "a"), "The same request was rejected", "Not before the migration");
+        (await PageOfAsync("api-canary", "a")).ShouldContain("A request with the same content was rejected");
+        (await PageOfAsync("web-production", "b")).ShouldNotContain("was rejected");
+        await places.VoteAsync(await AskForAsync("api-production", "c"), "approve", new { });
+        await places.VoteAsync(await AskForAsync("api-staging", "d"), "approve", new { });
+        (await PageOfAsync("api-production", "e")).ShouldNotContain("was rejected");
+
+        Task<string> AskForAsync(string concurrency, string build) => places.CreateAsAsync(
+            Job, new { title = "./release.sh", approvers = Ann, concurrency, context = new { command = "./release.sh", build } });
+
+        async Task<string> PageOfAsync(string concurrency, string build) =>
+            await places.ReadPageAsync("/approvals/" + await AskForAsync(concurrency, build));
     }
 
     private Task<string> AskToShipAsync(string concurrency, object source)

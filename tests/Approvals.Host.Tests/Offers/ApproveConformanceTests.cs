@@ -176,8 +176,9 @@ public sealed partial class ApproveConformanceTests(ApprovePlaces places) : ICla
     [Fact]
     public async Task The_warning_of_a_large_request_appears_wherever_it_is_listed_or_can_be_decided()
     {
-        var id = await places.CreateAsync(
-            new { sql = string.Concat(Enumerable.Repeat("SELECT 1 FROM orders;\n", 4_000)) + "TRUNCATE customers;" });
+        var context = new { sql = string.Concat(Enumerable.Repeat("SELECT 1 FROM orders;\n", 4_000)) + "TRUNCATE customers;" };
+        // The embedded inbox has only the requests that are due first, and the other tests leave many pending.
+        var id = await places.CreateAsAsync(Job, new { title = "Change", approvers = Ann, context, timeoutMs = 1_800_000 });
         foreach (var place in ApprovePlaces.All)
             (await places.ReadAsync(place, id)).Text.ShouldMatch("Contains [0-9 ]*TRUNCATE", place);
         foreach (var list in new[] { "/?ids=" + id, "/embed/inbox" })

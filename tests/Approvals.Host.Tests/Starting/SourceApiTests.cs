@@ -92,7 +92,7 @@ public sealed class SourceApiTests(RedeemTests.Nodes nodes) : IClassFixture<Rede
         var second = await AskAsync(Sources.At(4));
         await RunAsync(second, "succeeded");
 
-        (await SummaryAsync(second)).ShouldBe("3 commits since the last run (c1c1c1c). That run failed.");
+        (await SummaryAsync(second)).ShouldBe("3 commits since the last run (c1c1c1c). That run failed, so its changes may ship now too.");
         (await SummaryAsync(first)).ShouldBeNull();
     }
 
