@@ -63,7 +63,7 @@ public sealed class ShippedChanges(Approval approval, LastRun? lastRun, IReadOnl
         }
     }
 
-    /// <summary>The warnings for approvers. A newer commit on another branch does not go back, but it can still undo the last run.</summary>
+    /// <summary>The warnings for approvers. A newer commit on another branch does not go back, but can undo the last run.</summary>
     public IReadOnlyList<RequestNotice> Notices
     {
         get
