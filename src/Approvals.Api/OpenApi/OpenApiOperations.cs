@@ -22,8 +22,16 @@ internal static class OpenApiOperations
         ErrorKind.InFlight,
     ];
 
-    private static readonly ErrorKind[] ErrorsOfProtectedCalls =
-        [ErrorKind.Forbidden, ErrorKind.ApprovalRequired, ErrorKind.SignInRequired];
+    /// <summary>The combinations of errors that several operations have, each with the error that names it.</summary>
+    private static readonly (ErrorKind Name, ErrorKind[] Kinds)[] CommonCombinations =
+    [
+        (ErrorKind.ApprovalRequired, [ErrorKind.Forbidden, ErrorKind.ApprovalRequired, ErrorKind.SignInRequired]),
+        (ErrorKind.PolicyViolation, [ErrorKind.Forbidden, ErrorKind.PolicyViolation]),
+        (ErrorKind.AlreadyDecided, [ErrorKind.InFlight, ErrorKind.AlreadyDecided]),
+        (ErrorKind.NotDecided, [ErrorKind.InFlight, ErrorKind.NotDecided]),
+        (ErrorKind.ChangeRefused, [ErrorKind.InFlight, ErrorKind.ChangeRefused]),
+        (ErrorKind.Expired, [ErrorKind.Expired, ErrorKind.Erased]),
+    ];
 
     /// <summary>A start is checked again instead of being replayed, so the usual rules for keys do not apply to it.</summary>
     private const string StartRoute = "/api/approvals/{id}/start";
@@ -70,7 +78,24 @@ internal static class OpenApiOperations
         foreach (var header in ResponseHeadersOf(metadata, method).Concat(metadata.OfType<ResponseHeader>()))
             Add(operation.Responses, header, context.Document!);
         AddResponseExamples(operation);
+        var successes = metadata.OfType<IProducesResponseTypeMetadata>().Where(produced => produced.StatusCode == 200);
+        if (successes.Any(produced => produced.Type == typeof(ApprovalView)))
+            ShareApproval(operation.Responses, context.Document!);
         return Task.CompletedTask;
+    }
+
+    /// <summary>Most commands return the approval with its ETag and nothing else, so that response is defined once.</summary>
+    private static void ShareApproval(OpenApiResponses responses, OpenApiDocument document)
+    {
+        const string Name = "approval";
+        if (responses["200"] is not { Description: "OK", Headers.Count: 1, Content.Count: 1 } response)
+            return;
+        var json = response.Content.Values.Single();
+        if (json.Example is not null)
+            return;
+        json.Schema = new OpenApiSchemaReference(nameof(ApprovalView), document);
+        document.AddComponent(Name, response);
+        responses["200"] = new OpenApiResponseReference(Name, document);
     }
 
     private static void AddResponseExamples(OpenApiOperation operation)
@@ -199,9 +224,9 @@ internal static class OpenApiOperations
     /// <returns>Null if few operations have these errors.</returns>
     private static string? SharedNameOf(IReadOnlyList<ErrorKind> kinds)
     {
-        if (kinds.SequenceEqual(ErrorsOfProtectedCalls))
-            return ErrorKind.ApprovalRequired.Code;
-        return kinds is [var kind] && CommonErrors.Contains(kind) ? kind.Code : null;
+        if (kinds is [var kind])
+            return CommonErrors.Contains(kind) ? kind.Code : null;
+        return CommonCombinations.Where(common => kinds.SequenceEqual(common.Kinds)).Select(common => common.Name.Code).FirstOrDefault();
     }
 
     private static OpenApiResponse Refusal(IReadOnlyList<ErrorKind> kinds, IOpenApiSchema problem) => new()
