@@ -12,11 +12,18 @@ public sealed class HeadTests(SqliteServices services) : IClassFixture<SqliteSer
     private static readonly User Root = User.Of("root@company.com", ["operator", "auditor", "requester", "approver"]);
 
     private readonly Service service = services.One;
+
+    // The test server's client would follow a redirect with GET, and so hide the route's own response.
+    private readonly HttpClient client = services.One.NewClient(followsRedirects: false);
     private string id = "";
 
     public async Task InitializeAsync() => id = (await service.CreateAsync(Ci, new { title = "Deploy", approvers = new[] { "user:ann@company.com" } })).Id;
 
-    public Task DisposeAsync() => Task.CompletedTask;
+    public Task DisposeAsync()
+    {
+        client.Dispose();
+        return Task.CompletedTask;
+    }
 
     [Fact]
     public async Task HEAD_returns_the_same_status_and_headers_as_GET_without_a_body()
@@ -29,6 +36,7 @@ public sealed class HeadTests(SqliteServices services) : IClassFixture<SqliteSer
             using var get = await SendAsync(HttpMethod.Get, path);
             head.StatusCode.ShouldBe(get.StatusCode, path);
             head.Content.Headers.ContentType?.MediaType.ShouldBe(get.Content.Headers.ContentType?.MediaType, path);
+            head.Headers.Location.ShouldBe(get.Headers.Location, path);
             head.Headers.ETag.ShouldBe(get.Headers.ETag, path);
             (await head.Content.ReadAsByteArrayAsync()).ShouldBeEmpty(path);
         }
@@ -64,6 +72,6 @@ public sealed class HeadTests(SqliteServices services) : IClassFixture<SqliteSer
         using var request = new HttpRequestMessage(method, path);
         request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", Root.Token);
         // The body is not awaited, because the event stream of a pending approval does not end.
-        return await service.Client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
+        return await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
     }
 }
