@@ -73,10 +73,10 @@ public sealed class RequestFacts
         new(masked, compared: null, shownSource: null, cancellationToken);
 
     /// <inheritdoc cref="OfMasked(ApprovalRequest, CancellationToken)"/>
-    /// <param name="compared">The context with the previous values that are displayed beside it.</param>
+    /// <param name="compared">The context with the previous values that are displayed beside it; null if there are none.</param>
     /// <param name="shownSource">The request's source, if the place displays its commit, ref and repository.</param>
     public static RequestFacts OfMasked(
-        ApprovalRequest masked, ContextFacts compared, Source? shownSource, CancellationToken cancellationToken) =>
+        ApprovalRequest masked, ContextFacts? compared, Source? shownSource, CancellationToken cancellationToken) =>
         new(masked, compared, shownSource, cancellationToken);
 
     /// <summary>One of <see cref="Values"/> as it is displayed.</summary>

@@ -23,13 +23,14 @@ public sealed class RequestContent
     /// <param name="readMarkdown">Splits the description.</param>
     /// <param name="zone">The reader's time zone.</param>
     /// <param name="cancellationToken">Stops reading the context.</param>
+    /// <param name="showsSource">True if the place displays the source's commit, ref and repository beside this content.</param>
     public RequestContent(
         ApprovalRequest request, IEnumerable<RequestNotice> notices, Func<string, DescriptionParts> readMarkdown, TimeZoneInfo zone,
-        CancellationToken cancellationToken)
+        CancellationToken cancellationToken, bool showsSource = false)
     {
         var masked = new SecretMasker(cancellationToken).Mask(request);
         var description = readMarkdown(Credentials.Mask(request.Description ?? ""));
-        Facts = RequestFacts.OfMasked(masked, cancellationToken);
+        Facts = RequestFacts.OfMasked(masked, compared: null, showsSource ? request.Source : null, cancellationToken);
         var noticeTexts = notices.ToLookup(notice => notice.IsWarning, notice => notice.Text(at => LocalTime.Text(at, zone)));
         RequestWarnings = [.. noticeTexts[true], .. Facts.Warnings];
         Notes = [.. StartTimeOf(request, zone), .. noticeTexts[false].Select(text => Note("Note", text))];

@@ -35,7 +35,7 @@ public sealed record ShownRequest(MarkupString Html, ApproveOffer Offer)
     /// <param name="reader">Null for a reader who may see no other request.</param>
     public static async Task<ShownRequest> InFullAsync(HttpContext context, FactsModel facts, Caller? reader)
     {
-        var (content, notices) = await ContentOfAsync(context, facts.Approval, reader);
+        var (content, notices) = await ContentOfAsync(context, facts.Approval, reader, showsSource: false);
         var keys = NoticeKeys.Of(facts.Approval, notices, context.DatabaseClock().HoldOf(facts.Approval));
         var shown = await RenderAsync<FullContent>(context, content, new FullContentModel(facts with { ShowsPictures = false }, content));
         var reviewReason = shown.Offer.Omission ?? SignInRule.ReviewReasonOf(facts.Approval.Request);
@@ -45,7 +45,7 @@ public sealed record ShownRequest(MarkupString Html, ApproveOffer Offer)
     /// <summary>Renders a short request for a bulk confirmation, and nothing of a long one.</summary>
     public static async Task<ShownRequest> InBulkAsync(HttpContext context, Approval approval)
     {
-        var (content, notices) = await ContentOfAsync(context, approval, context.Person());
+        var (content, notices) = await ContentOfAsync(context, approval, context.Person(), showsSource: true);
         var description = approval.Request.Description;
         var space = LongestInBulk - (description?.Length ?? 0) - LengthOf(content.KeyValues) - content.Artifacts.Sum(fact =>
             CharactersOfLine + ArtifactText.Of(fact.Artifact).Length);
@@ -65,13 +65,13 @@ public sealed record ShownRequest(MarkupString Html, ApproveOffer Offer)
         values.Sum(value => CharactersOfLine + value.Name.Length + value.Text.Length);
 
     private static async Task<(RequestContent Content, IReadOnlyList<RequestNotice> Notices)> ContentOfAsync(
-        HttpContext context, Approval approval, Caller? reader)
+        HttpContext context, Approval approval, Caller? reader, bool showsSource)
     {
         var source = context.RequestServices.GetRequiredService<RequestNoticeReader>();
         var notices = await source.ReadAsync(approval, reader, context.RequestAborted);
         // The page reads the time zone only after this content has been rendered.
         await ReaderTimeZone.FindAsync(context);
-        var content = new RequestContent(approval.Request, notices, Markdown.Split, context.Zone(), context.RequestAborted);
+        var content = new RequestContent(approval.Request, notices, Markdown.Split, context.Zone(), context.RequestAborted, showsSource);
         return (content, notices);
     }
 
