@@ -20,9 +20,10 @@ public sealed class DemoDeploymentTests(RealService service) : IClassFixture<Rea
     public async Task Demo_deployments_have_the_members_that_approvals_run_sends()
     {
         using var scripts = new RunScripts(service);
-        var run = await scripts.RunAsync($"{RunSourceTests.Shop}{Job}{RunScripts.Ask} --concurrency demo --wait-for 1s -- ./deploy.sh");
-        run.Exit.ShouldBe(13, run.Error);
-        var real = await scripts.Ann.GetAsync(Approver.IdIn(run.Error)!);
+        var script = $"{RunSourceTests.Shop}{Job}{RunScripts.Ask} --concurrency demo -- ./deploy.sh";
+        var (run, id) = await scripts.ApproveAfterAsync(script, "true");
+        run.Exit.ShouldBe(0, run.Error);
+        var real = await scripts.Ann.GetAsync(id);
 
         var demo = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(Built.Root, "src/Approvals.Host/Demo/demo.json")))!;
         var bodies = demo["requests"]!.AsArray().Select(request => request!["body"]!);

@@ -123,8 +123,8 @@ public sealed partial class ApproveConformanceTests
 
     private Task<string> AskToShipAsync(string concurrency, object source)
     {
-        var context = new { command = "./deploy.sh", run = Guid.NewGuid() };
-        var body = new { title = "./deploy.sh", approvers = Ann, workflowId = concurrency, concurrency, context, source };
+        var context = new { command = "./rollout.sh", run = Guid.NewGuid() };
+        var body = new { title = "./rollout.sh", approvers = Ann, workflowId = concurrency, concurrency, context, source };
         return places.CreateAsAsync(Job, body);
     }
 
