@@ -2,34 +2,35 @@ using Approvals.Storage.Postgres;
 
 namespace Approvals.Storage.Backups;
 
-/// <summary>Finds the nodes that use a restored database. A backup contains recent heartbeats too, so only a new one counts.</summary>
+/// <summary>Finds the nodes that use a database. A backup or a crash leaves recent heartbeats too, so only a new one counts.</summary>
 internal static class LiveNodes
 {
     private const int Polls = 40;
+    private const string OfAllNodes = $"SELECT id, heartbeat_at FROM cluster_nodes WHERE id IN ({PostgresDatabase.RunningNodes})";
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
 
     /// <summary>Takes up to ten seconds if the database has a recent heartbeat.</summary>
     /// <returns>The ID of one node; null if none is running.</returns>
-    public static async Task<string?> FindAsync(SqlDatabase database, CancellationToken cancellationToken)
+    public static async Task<string?> FindAsync(SqlDatabase database, CancellationToken cancellationToken) =>
+        database is PostgresDatabase postgres ? await FindAsync(postgres.Requests, OfAllNodes, postgres.Time, cancellationToken) : null;
+
+    /// <param name="heartbeats">Selects the ID and the heartbeat of the candidates, which have a recent heartbeat.</param>
+    public static async Task<string?> FindAsync(ISqlPool pool, string heartbeats, TimeProvider time, CancellationToken cancellationToken)
     {
-        if (database is not PostgresDatabase postgres)
-            return null;
-        var first = await ReadAsync(database, cancellationToken);
+        var first = await ReadAsync();
         var latest = first;
         for (var poll = 0; poll < Polls && latest.Count > 0; poll++)
         {
-            await Task.Delay(Interval, postgres.Time, cancellationToken);
-            latest = await ReadAsync(database, cancellationToken);
+            await Task.Delay(Interval, time, cancellationToken);
+            latest = await ReadAsync();
             if (latest.Except(first).FirstOrDefault().Node is { } node)
                 return node;
         }
 
         return null;
-    }
 
-    private static Task<IReadOnlyList<(string Node, DateTimeOffset At)>> ReadAsync(SqlDatabase database, CancellationToken token) =>
-        database.Requests.QueryAsync(
-            $"SELECT id, heartbeat_at FROM cluster_nodes WHERE id IN ({PostgresDatabase.RunningNodes})",
-            null, row => (row.GetString(0), row.Time(1)), token);
+        Task<IReadOnlyList<(string Node, DateTimeOffset At)>> ReadAsync() =>
+            pool.QueryAsync(heartbeats, null, row => (row.GetString(0), row.Time(1)), cancellationToken);
+    }
 }

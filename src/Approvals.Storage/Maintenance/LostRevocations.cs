@@ -12,22 +12,9 @@ namespace Approvals.Storage.Maintenance;
 /// </summary>
 internal static class LostRevocations
 {
-    /// <summary>The migration that introduced revocations.</summary>
-    private const int FirstVersion = 34;
-
-    /// <summary>
-    /// Runs at every start, not only with a migration, because an older node can still write during a rolling upgrade. It also prevents
-    /// such nodes from starting again.
-    /// </summary>
+    /// <summary>Runs at every start, not only with a migration, because on PostgreSQL it must wait until its index is built.</summary>
     public static async Task RestoreAsync(DbConnection connection, SqlDialect dialect, CancellationToken cancellationToken)
     {
-        await connection.ExecuteAsync(
-            $"""
-            UPDATE schema_migrations SET compatible_from = {FirstVersion}
-            WHERE version = {FirstVersion} AND compatible_from < {FirstVersion}
-              AND EXISTS (SELECT 1 FROM approval_audit_log WHERE type = 'revoked')
-            """,
-            null, cancellationToken);
         var stored = dialect.Either(
             @"replace(r.state, '\u0000', '\ufffd')::json -> 'revocation'",
             "json_extract(r.state, '$.revocation')");

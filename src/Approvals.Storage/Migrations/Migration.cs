@@ -11,6 +11,7 @@ namespace Approvals.Storage.Migrations;
 /// <summary>One numbered step of a schema, embedded as <c>DIALECT/Migrations/NNNN_name.sql</c>.</summary>
 internal sealed record Migration(int Version, string Name, string Sql)
 {
+    private const int CompatibleFromVersion = 3;
     private const int RevocationsVersion = 34;
 
     public string Checksum { get; } = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Sql)));
@@ -111,7 +112,7 @@ internal sealed record Migration(int Version, string Name, string Sql)
         return new SchemaDifference([.. missing.Select(migration => migration.ToString())], newer) { IsDatabaseNew = applied.Count == 0 };
     }
 
-    /// <summary>Takes back the steps after a version, the newest first. An older program can then start on the database.</summary>
+    /// <summary>Reverts the steps after a version, the newest first. That version can then start, and no earlier one.</summary>
     /// <exception cref="SchemaException">The service runs, or one of them cannot be taken back. Then nothing was changed.</exception>
     /// <exception cref="DataLossException">The rollback would lose data, and <paramref name="allowDataLoss"/> is false.</exception>
     public static async Task<IReadOnlyList<string>> RevertAsync(ISchema schema, SqlDatabase database, int version, bool allowDataLoss, CancellationToken cancellationToken)
@@ -135,6 +136,9 @@ internal sealed record Migration(int Version, string Name, string Sql)
                 await ReplicaIdentity.EnsureAsync(connection, database.Dialect, cancellationToken);
                 foreach (var step in steps)
                     await connection.ExecuteAsync($"{known[step].Sql};\nDELETE FROM schema_migrations WHERE version = {step}", null, cancellationToken);
+                // The data may use any feature that remains. Every row is marked, so that this holds after a further rollback too.
+                if (steps.Count > 0 && version >= CompatibleFromVersion)
+                    await connection.ExecuteAsync("UPDATE schema_migrations SET compatible_from = version", null, cancellationToken);
                 return [.. steps.Select(step => known[step].ToString())];
             },
             cancellationToken);

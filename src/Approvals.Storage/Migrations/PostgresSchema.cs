@@ -17,8 +17,14 @@ internal sealed class PostgresSchema(PostgresDatabase database, DatabaseOptions 
         await connection.ExecuteAsync("SELECT pg_advisory_lock(@Lock)", new { Lock }, cancellationToken);
         // Whoever waits for the lock of a table holds up all who come after, votes too. So a migration gives up soon, and the start tries again.
         await connection.ExecuteAsync("SET lock_timeout = '2s'", null, cancellationToken);
-        if (!(await Migration.CompareAsync(connection, database.Dialect, cancellationToken)).Missing.Contains(FirstFormat.Name))
+        var found = await Migration.CompareAsync(connection, database.Dialect, cancellationToken);
+        if (!found.Missing.Contains(FirstFormat.Name))
+        {
+            // Older nodes take the same lock when they start, so none of them can check the schema between this check and the migrations.
+            await UnsupportedNodes.RefuseAsync(database, found, cancellationToken);
             return await Migration.UpgradeAsync(connection, database, progress, cancellationToken);
+        }
+
         // Each migration is a transaction, but the first format is left in one, because no program works with what is in between.
         await using var transaction = await connection.BeginTransactionAsync(cancellationToken);
         await FirstFormat.ClaimAsync(connection, cancellationToken);

@@ -17,7 +17,9 @@ internal sealed class UpgradePlan(SqlDatabase database, ISchema schema, IRebuild
 
     public async Task<IReadOnlyList<UpgradeStep>> ReadAsync(CancellationToken cancellationToken)
     {
-        var missing = (await schema.CompareAsync(cancellationToken)).Missing;
+        var difference = await schema.CompareAsync(cancellationToken);
+        await UnsupportedNodes.RefuseAsync(database, difference, cancellationToken);
+        var missing = difference.Missing;
         var known = Migration.Of(database.Dialect, "Migrations");
         List<UpgradeStep> steps =
         [

@@ -11,13 +11,9 @@ namespace Approvals.Storage.Restores;
 /// <remarks>A restore takes a constant number of statements, because no request is rewritten.</remarks>
 internal sealed class RestoreRows(SqlDialect dialect)
 {
-    private const int Migration = 50;
     private const string BackupPrefix = "backup:";
     private const string LastPosition = "(SELECT coalesce(max(position), 0) FROM approval_audit_log)";
     private const string Now = "date_trunc('milliseconds', clock_timestamp())";
-
-    /// <summary>Older versions would treat the expired approvals as valid.</summary>
-    private const string ShutOutOlderVersions = "UPDATE schema_migrations SET compatible_from = @Migration WHERE version = @Migration";
 
     /// <summary>A sign-out or the use of a link may be among the lost changes.</summary>
     private const string EndSessionsAndLinks = $"""
@@ -84,7 +80,6 @@ internal sealed class RestoreRows(SqlDialect dialect)
     /// <param name="isFinal">False if another carry-over can still complete it, until a node starts.</param>
     public static async Task LeaveIncompleteAsync(DbConnection connection, bool isFinal, CancellationToken cancellationToken)
     {
-        await connection.ExecuteAsync(ShutOutOlderVersions, new { Migration }, cancellationToken);
         if (!isFinal)
             return;
         await connection.ExecuteAsync("UPDATE incomplete_restores SET needs_review = false", null, cancellationToken);
@@ -121,7 +116,7 @@ internal sealed class RestoreRows(SqlDialect dialect)
     }
 
     private static Task<int> EndAccessAsync(DbConnection connection, CancellationToken cancellationToken) =>
-        connection.ExecuteAsync($"{EndSessionsAndLinks}; {ShutOutOlderVersions}", new { Migration }, cancellationToken);
+        connection.ExecuteAsync(EndSessionsAndLinks, null, cancellationToken);
 
     /// <summary>Removes what identifies the database as a backup.</summary>
     /// <returns>True if it was one.</returns>

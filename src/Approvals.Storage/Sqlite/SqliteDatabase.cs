@@ -120,7 +120,13 @@ internal sealed class SqliteDatabase : SqlDatabase, IDisposable
             {
                 // A program that another process starts holds the lock of that one for a moment, also after the process has ended.
                 if (time.GetElapsedTime(startedAt) >= TimeSpan.FromSeconds(2))
-                    throw new SchemaException($"{path} is in use by another process. SQLite supports only one server. To run multiple nodes, use PostgreSQL.", taken);
+                {
+                    throw new SchemaException(
+                        $"{path} is in use by another process. Stop that process first, because SQLite supports only one server. "
+                        + "To run multiple nodes, use PostgreSQL.",
+                        taken);
+                }
+
                 await Task.Delay(TimeSpan.FromMilliseconds(50), time, cancellationToken);
             }
             catch (Exception fault) when (SqliteCauses.IsFileError(fault))

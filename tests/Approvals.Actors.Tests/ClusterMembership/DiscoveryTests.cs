@@ -89,8 +89,9 @@ public sealed class DiscoveryTests : ClusterTest
         var first = await StartAsync("a");
         await WaitForOneClusterAsync(first);
         await Database.ExecuteAsync("""
-            INSERT INTO cluster_nodes (id, state, version, started_at, heartbeat_at, akka_address, akka_uid, cluster_id)
-            SELECT 'dead', 'up', '1.0', started_at - interval '1 minute', heartbeat_at + interval '1 hour', 'akka.tcp://approvals@127.0.0.1:1', 1, cluster_id
+            INSERT INTO cluster_nodes (schema_version, id, state, version, started_at, heartbeat_at, akka_address, akka_uid, cluster_id)
+            SELECT schema_version, 'dead', 'up', '1.0', started_at - interval '1 minute', heartbeat_at + interval '1 hour',
+              'akka.tcp://approvals@127.0.0.1:1', 1, cluster_id
             FROM cluster_nodes WHERE id = 'a'
             """);
         var second = await StartAsync("b");

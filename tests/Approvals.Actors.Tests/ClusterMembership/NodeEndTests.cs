@@ -17,8 +17,10 @@ public sealed class NodeEndTests : ClusterTest
         var node = await StartAsync("a");
         await WaitForOneClusterAsync(node);
         await Database.ExecuteAsync("""
-            INSERT INTO cluster_nodes (id, state, version, started_at, heartbeat_at, akka_address, akka_uid, cluster_id)
-            VALUES ('other', 'up', '1.0', clock_timestamp(), clock_timestamp(), 'akka.tcp://approvals@127.0.0.1:1', 1, nextval('cluster_ids'))
+            INSERT INTO cluster_nodes (schema_version, id, state, version, started_at, heartbeat_at, akka_address, akka_uid, cluster_id)
+            VALUES (
+              (SELECT max(version) FROM schema_migrations),
+              'other', 'up', '1.0', clock_timestamp(), clock_timestamp(), 'akka.tcp://approvals@127.0.0.1:1', 1, nextval('cluster_ids'))
             """);
         (await node.Exit.Ended.WaitAsync(Patience.Deadline)).ShouldContain("was formed while it was not sending heartbeats");
         await node.System.WhenTerminated.WaitAsync(Patience.Deadline);
@@ -58,8 +60,9 @@ public sealed class NodeEndTests : ClusterTest
         await WaitForOneClusterAsync(node);
         // Both rows claim to be live members of this node's cluster.
         await Database.ExecuteAsync("""
-            INSERT INTO cluster_nodes (id, state, version, started_at, heartbeat_at, akka_address, akka_uid, cluster_id)
-            SELECT other, 'up', '1.0', now(), now() + interval '1 day', 'akka.tcp://approvals@127.0.0.1:1', ascii(other), cluster_id
+            INSERT INTO cluster_nodes (schema_version, id, state, version, started_at, heartbeat_at, akka_address, akka_uid, cluster_id)
+            SELECT schema_version, other, 'up', '1.0', now(), now() + interval '1 day',
+              'akka.tcp://approvals@127.0.0.1:1', ascii(other), cluster_id
             FROM cluster_nodes, unnest(ARRAY['a', 'c']) other
             """);
         (await node.Exit.Ended.WaitAsync(Patience.Deadline)).ShouldEndWith("the cluster has split, and this node is not connected to a");

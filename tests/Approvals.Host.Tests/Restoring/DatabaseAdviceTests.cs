@@ -44,15 +44,15 @@ public sealed class DatabaseAdviceTests : IDisposable
         await using (var storage = new ServiceCollection().AddStorage(options).BuildServiceProvider())
         {
             await storage.GetRequiredService<ISchema>().PrepareAsync(default);
-            (await RollbackPlan.ReadAsync(storage, schema: 47, default)).ShouldBeNull();
+            (await RollbackPlan.ReadAsync(storage, RollbackPlan.PreviousSchema, default)).ShouldBeNull();
 
-            await storage.GetRequiredService<IOlderVersions>().ShutOutAsync(NewFeature.Logins, default);
+            await storage.GetRequiredService<IOlderVersions>().ShutOutAsync(NewFeature.OwnRelease, default);
 
-            var plan = await RollbackPlan.ReadAsync(storage, schema: 47, default);
-            plan.ShouldNotBeNull().Instructions().ShouldContain("run 'db migrate --to 47', which loses nothing");
+            var plan = await RollbackPlan.ReadAsync(storage, RollbackPlan.PreviousSchema, default);
+            plan.ShouldNotBeNull().Instructions().ShouldContain("run 'db migrate --to 56', which loses nothing");
         }
 
-        (await DoctorAsync(file)).ShouldContain("version 0.6.0 can start on this database");
+        (await DoctorAsync(file)).ShouldContain("version 0.6.0 can no longer start on this database");
     }
 
     [Fact]
@@ -63,17 +63,15 @@ public sealed class DatabaseAdviceTests : IDisposable
         await using (var released = new SqliteConnection($"Data Source={file};Pooling=false"))
             (await released.ExecuteScalarAsync<int>("SELECT max(version) FROM schema_migrations")).ShouldBe(RollbackPlan.PreviousSchema);
         var options = new DatabaseOptions { ConnectionString = file };
-        await using (var storage = new ServiceCollection().AddStorage(options).BuildServiceProvider())
-        {
-            await storage.GetRequiredService<ISchema>().PrepareAsync(default);
-            await storage.GetRequiredService<IOlderVersions>().ShutOutAsync(NewFeature.Order, default);
-            var plan = await RollbackPlan.ReadAsync(storage, schema: 52, default);
-            plan.ShouldNotBeNull().Instructions().ShouldContain("db migrate --to 52 --allow-data-loss'");
-        }
+        await using var storage = new ServiceCollection().AddStorage(options).BuildServiceProvider();
+        await storage.GetRequiredService<ISchema>().PrepareAsync(default);
 
         (await DoctorAsync(file)).ShouldContain($"version {RollbackPlan.PreviousRelease} can start on this database\n");
         (await File.ReadAllTextAsync(Repository.PathOf("docs/operate/upgrade.md")))
             .ShouldContain($"{RollbackPlan.PreviousSchema} for {RollbackPlan.PreviousRelease}");
+        await storage.GetRequiredService<IOlderVersions>().ShutOutAsync(NewFeature.OwnRelease, default);
+        var plan = await RollbackPlan.ReadAsync(storage, schema: 52, default);
+        plan.ShouldNotBeNull().Instructions().ShouldContain("db migrate --to 52 --allow-data-loss'");
     }
 
     [Theory]

@@ -151,8 +151,6 @@ public abstract class EffectiveStatusContract : JournalContract
         ShouldBeSame(await LoadAsync(commented.Id), commented);
         ShouldBeSame(await LoadAsync(valid.Id), valid);
         (await LoadAsync(erased.Id))!.EffectiveStatusAt(erased.UpdatedAt).ShouldBe(EffectiveStatus.Revoked);
-        var oldestAllowed = await Database.QueryAsync("SELECT compatible_from FROM schema_migrations WHERE version = 34");
-        $"{oldestAllowed[0][0]}".ShouldBe("34");
     }
 
     [Fact]

@@ -42,6 +42,48 @@ public abstract class SchemaContract : JournalContract
     }
 
     [Fact]
+    public async Task New_and_upgraded_databases_admit_the_previous_release_and_no_earlier_one()
+    {
+        var schema = Services.GetRequiredService<ISchema>();
+        (await OldestAdmittedAsync()).ShouldBe(RollbackPlan.PreviousSchema);
+        await schema.RevertAsync(47, allowDataLoss: false, default);
+
+        await schema.PrepareAsync(default);
+
+        (await OldestAdmittedAsync()).ShouldBe(RollbackPlan.PreviousSchema);
+        (await RollbackPlan.ReadAsync(Services, RollbackPlan.PreviousSchema, default)).ShouldBeNull();
+    }
+
+    [Fact]
+    public async Task Rollback_admits_its_target_and_no_earlier_release()
+    {
+        foreach (var target in new[] { 56, 52, 28, 3 })
+        {
+            await Services.GetRequiredService<ISchema>().RevertAsync(target, allowDataLoss: true, default);
+            (await OldestAdmittedAsync()).ShouldBe(target);
+        }
+    }
+
+    /// <summary>Version 0.6.0 only deletes the rows of the migrations that it reverts.</summary>
+    [Fact]
+    public async Task Further_rollback_by_the_older_release_admits_no_release_before_its_target()
+    {
+        await Services.GetRequiredService<ISchema>().RevertAsync(56, allowDataLoss: false, default);
+
+        await Database.QueryAsync("DELETE FROM schema_migrations WHERE version > 52");
+
+        (await OldestAdmittedAsync()).ShouldBe(52);
+    }
+
+    [Fact]
+    public async Task Rollback_that_reverts_nothing_still_admits_the_previous_release()
+    {
+        (await Services.GetRequiredService<ISchema>().RevertAsync(9999, allowDataLoss: false, default)).ShouldBeEmpty();
+
+        (await OldestAdmittedAsync()).ShouldBe(RollbackPlan.PreviousSchema);
+    }
+
+    [Fact]
     public async Task Schema_with_a_changed_migration_is_refused_in_one_line()
     {
         await Database.QueryAsync("UPDATE schema_migrations SET checksum = 'other' WHERE version = 1");
@@ -98,6 +140,9 @@ public abstract class SchemaContract : JournalContract
         var kept = await journal.LoadAsync([.. creates.Select(create => create.Id)], default);
         creates.Where((create, i) => kept.Approvals.ContainsKey(create.Id) != outcomes[i]).ShouldBeEmpty();
     }
+
+    private async Task<long> OldestAdmittedAsync() =>
+        (long)(await Database.QueryAsync("SELECT CAST(max(compatible_from) AS bigint) FROM schema_migrations"))[0][0]!;
 
     private async Task<string> RefusalAsync() =>
         (await Should.ThrowAsync<SchemaException>(Services.GetRequiredService<ISchema>().PrepareAsync(default))).Message;

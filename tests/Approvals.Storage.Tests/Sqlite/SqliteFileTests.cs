@@ -14,6 +14,27 @@ namespace Approvals.Storage.Tests.Sqlite;
 public sealed class SqliteFileTests
 {
     [Fact]
+    public async Task Sqlite_file_is_upgraded_only_after_its_server_has_stopped()
+    {
+        await using var file = new SqliteFile();
+        await using (var older = await file.OpenAsync())
+        {
+            await older.GetRequiredService<ISchema>().RevertAsync(52, allowDataLoss: false, default);
+            var before = await file.AllValuesAsync();
+            var time = new FakeTimeProvider();
+            await using var newer = file.Compose(time);
+
+            var preparing = time.AdvanceUntilAsync(newer.GetRequiredService<ISchema>().PrepareAsync(default));
+
+            (await Should.ThrowAsync<SchemaException>(preparing)).Message.ShouldContain("Stop that process first");
+            (await file.AllValuesAsync()).ShouldBe(before);
+        }
+
+        await using var upgraded = await file.OpenAsync();
+        (await upgraded.GetRequiredService<ISchema>().CompareAsync(default)).IsNone.ShouldBeTrue();
+    }
+
+    [Fact]
     public async Task Sqlite_file_that_is_in_use_is_refused_in_one_line()
     {
         await using var file = new SqliteFile();

@@ -12,6 +12,7 @@ using Approvals.Host.Configuration;
 using Approvals.Http.Authentication;
 using Approvals.Http.Authentication.Workloads;
 using Approvals.Storage;
+using Approvals.Storage.Migrations;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -167,7 +168,11 @@ internal static class DoctorChecks
         }
 
         if (schema.Missing.Count > 0)
-            return [.. PendingMigrations(schema), .. await PendingUpgradeCheck.RunAsync(settings, schema, cancellationToken)];
+        {
+            var obstacle = await UnsupportedNodes.FindObstacleAsync(services, schema, cancellationToken);
+            return [.. PendingMigrations(schema, obstacle), .. await PendingUpgradeCheck.RunAsync(settings, schema, cancellationToken)];
+        }
+
         var time = TimeProvider.System;
         var (asked, began) = (time.GetUtcNow(), time.GetTimestamp());
         var databaseTime = (await services.GetRequiredService<IJournal>().LoadAsync([], cancellationToken)).DatabaseTime;
@@ -191,11 +196,14 @@ internal static class DoctorChecks
         ];
     }
 
-    private static IEnumerable<Finding> PendingMigrations(SchemaDifference schema)
+    private static IEnumerable<Finding> PendingMigrations(SchemaDifference schema, string? obstacle)
     {
         const string Remedy = "start the server to apply them, or run 'db migrate'; then run doctor again";
         var text = $"connected; pending migrations: {string.Join(", ", schema.Missing)}";
-        yield return Finding.Warning("database", text, Remedy) with { Code = "pending-migrations" };
+        var pending = obstacle is null
+            ? Finding.Warning("database", text, Remedy)
+            : Finding.Wrong("database", $"{text}; they cannot be applied, because {obstacle}", UnsupportedNodes.Remedy);
+        yield return pending with { Code = "pending-migrations" };
         foreach (var code in new[] { "clock", "rollback", "default-channels", "unbound-requesters" })
             yield return Finding.Skipped(code.Replace('-', ' '), "migrations are pending") with { Code = code };
     }

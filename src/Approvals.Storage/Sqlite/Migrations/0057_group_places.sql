@@ -1,4 +1,4 @@
--- The place of each request in its concurrency group. Older versions ignore the columns, and can still start.
+-- The place of each request in its concurrency group. Version 0.6.0 ignores the columns, and can still start.
 -- The server fills them for the rows of older versions in the background (GroupPlaceRebuild).
 
 -- The key in start_groups; null if the request is in no group.
@@ -11,3 +11,6 @@ CREATE INDEX approval_requests_group ON approval_requests (group_key, status, or
 -- The rows that an older version has created or erased.
 CREATE INDEX approval_requests_outdated_place ON approval_requests (id)
   WHERE (order_at IS NULL) = (json_extract(request, '$.concurrency') IS NOT NULL);
+
+-- Versions before 0.6.0 refuse to start on this schema.
+UPDATE schema_migrations SET compatible_from = 56 WHERE version = 57;
