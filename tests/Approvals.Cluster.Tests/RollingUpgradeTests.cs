@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Approvals.Cluster.Tests.History;
 using Approvals.Cluster.Tests.Load;
 using Approvals.Cluster.Tests.Support;
@@ -6,10 +7,10 @@ using Xunit.Abstractions;
 
 namespace Approvals.Cluster.Tests;
 
-/// <summary>Replaces three nodes of an earlier release with this build, one at a time, while clients create, vote and wait.</summary>
+/// <summary>Replaces three nodes of the previous release with this build and back, one at a time, under the load of the storm.</summary>
 [Collection("Under load")]
 [Trait("Tier", "Soak")]
-public sealed class RollingUpgradeTests(ITestOutputHelper output)
+public sealed class RollingUpgradeTests(ITestOutputHelper output) : IDisposable
 {
     private const int WritesPerStep = 1000;
     private const string Inbox = "/api/approvals/pending";
@@ -17,28 +18,20 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
     private static readonly Person Operator = Person.Of("olga@example.com", "operator");
 
-    [Theory]
-    [InlineData("0.1.0")]
-    [InlineData("0.2.0")]
-    [InlineData("0.3.0")]
-    [InlineData("0.4.0")]
-    [InlineData("0.5.0")]
-    [InlineData("0.6.0")]
-    public Task Upgrade_under_load_loses_nothing_and_revocations_cross_versions(string version) =>
-        ReplaceNodesAsync(version, HostProcess.CurrentAssembly);
+    private readonly string keyFile = Path.GetTempFileName();
 
-    [Theory]
-    [InlineData("0.5.0")]
-    [InlineData("0.6.0")]
-    public Task Upgrade_and_rollback_under_load_lose_nothing(string version) =>
-        ReplaceNodesAsync(version, HostProcess.CurrentAssembly, ReleasedServer.Of(version));
+    public void Dispose() => File.Delete(keyFile);
 
-    /// <summary>Starts a release, and then moves all nodes to each of the assemblies in turn.</summary>
-    private async Task ReplaceNodesAsync(string version, params string[] assemblies)
+    [Fact]
+    public async Task Upgrade_and_rollback_under_load_lose_nothing_and_revocations_cross_versions()
     {
-        await using var cluster = await TestCluster.StartReleasedAsync(3, ReleasedServer.Of(version));
+        string[] assemblies = [HostProcess.CurrentAssembly, ReleasedServer.Previous];
+        await File.WriteAllTextAsync(keyFile, RandomNumberGenerator.GetHexString(64));
+        // Nodes issue tokens only with these two settings.
+        await using var cluster = await TestCluster.StartReleasedAsync(
+            3, ReleasedServer.Previous, ("PublicUrl", "https://approvals.example.com"), ("DataProtection__KeyFile", keyFile));
         using var recorder = new Recorder(cluster.HistoryFile);
-        var clients = new LoadClients(recorder, cluster.ChooseEndpoint, clients: 8, Rounds.Seed(), deadlineClients: 1, hasOlderNodes: true);
+        var clients = new LoadClients(recorder, cluster.ChooseEndpoint, clients: 8, Rounds.Seed(), deadlineClients: 1, policyClients: 2);
         await WorkAsync(cluster, recorder);
         foreach (var (assembly, node) in assemblies.SelectMany(next => cluster.Nodes.Select(member => (next, member))))
         {
@@ -55,7 +48,9 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output)
         var (history, content) = (RecordedHistory.Read(cluster.HistoryFile), await cluster.ReadContentAsync());
         output.WriteLine($"{history.Operations.Count} operations ({recorder.Count(End.Ok)} acknowledged, {recorder.Count(End.Fail)} refused, {recorder.Count(End.Unknown)} without "
             + $"an answer), {content.Approvals.Count} approvals, {clients.Waiters.NotifiedCount} waiters notified");
-        Checker.Check(new CheckedRun(history, content, DeadlineBounds.Generous) { HasOlderNodes = true }).ShouldBeEmpty();
+        var run = new CheckedRun(history, content, DeadlineBounds.Generous);
+        output.WriteLine(string.Join('\n', new OperationReport(run).Lines()));
+        Checker.Check(run).ShouldBeEmpty();
         cluster.Nodes.ShouldAllBe(node => node.Host.Starts == assemblies.Length + 1, "nodes restart only when they are replaced");
     }
 

@@ -5,7 +5,7 @@ using Approvals.Testing;
 
 namespace Approvals.Cluster.Tests;
 
-/// <summary>Checks that the servers and clients of older versions never ignore a condition or a revocation.</summary>
+/// <summary>Checks that a rollback to version 0.1.0 loses no revocation, and that its clients never ignore one.</summary>
 [Collection("Under load")]
 [Trait("Tier", "Soak")]
 public sealed class RoutingUpgradeTests
@@ -17,60 +17,7 @@ public sealed class RoutingUpgradeTests
     private static readonly Person Ann = Person.Of("ann", "approver");
     private static readonly Person Ci = Person.Of("ci", "requester");
 
-    private static readonly string[] NewTerms =
-    [
-        $$""" "stages":[{"rules":[{"min":1}]},{"when":{{Always}},"rules":[{"from":["user:cfo"]}]}] """,
-        $$""" "autoReject":[{"when":{{Always}},"reason":"Never on Fridays."}] """,
-        $$$""" "autoApprove":{"some":"/items","where":{{{Always}}} } """,
-    ];
-
     private static string Released => ReleasedServer.Of("0.1.0");
-
-    [Fact]
-    public async Task Conditions_and_revocations_are_refused_until_no_older_node_can_run()
-    {
-        await using var cluster = await TestCluster.StartReleasedAsync(2, Released);
-        var (newer, older) = (cluster.Nodes[0].Host, cluster.Nodes[1].Host);
-        await UpgradeAsync(cluster, newer);
-        var id = (await Ci.PostAsync(older.Client, "/api/approvals", JsonNode.Parse(Plain))).Text("id");
-        (await Ann.PostAsync(older.Client, $"/api/approvals/{id}/approve")).Status.ShouldBe(200);
-
-        foreach (var terms in NewTerms)
-        {
-            (await WriteAsync(newer, terms)).ShouldBe((503, 503), terms);
-            (await WriteAsync(older, terms)).ShouldBe((400, 400), terms);
-        }
-
-        (await RevokeAsync(newer, id)).ShouldBe(503);
-        (await RevokeAsync(older, id)).ShouldBe(404);
-
-        await UpgradeAsync(cluster, older);
-        await Eventually.Async(async () => await RevokeAsync(newer, id) == 200);
-        (await Ci.GetAsync(older.Client, $"/api/approvals/{id}/gate")).Status.ShouldBe(410);
-        (await WriteAsync(older, NewTerms[0])).ShouldBe((201, 201));
-
-        (await older.StopAsync()).ShouldBe(0, older.Output);
-        older.Assembly = Released;
-        await Should.ThrowAsync<InvalidOperationException>(older.StartAsync);
-        older.Output.ShouldContain("newer", Case.Insensitive);
-    }
-
-    [Fact]
-    public async Task Facts_and_everyone_are_refused_beside_version_0_4_0()
-    {
-        const string Leads = """ "autoApprove":{"fact":"/initiator/groups","op":"contains","value":"group:leads"} """;
-        const string Everyone = """ "everyone":true """;
-        await using var cluster = await TestCluster.StartReleasedAsync(2, ReleasedServer.Of("0.4.0"));
-        var newer = cluster.Nodes[0].Host;
-        await UpgradeAsync(cluster, newer);
-
-        (await WriteAsync(newer, Leads)).ShouldBe((503, 503));
-        (await WriteAsync(newer, Everyone)).Policy.ShouldBe(503);
-
-        await UpgradeAsync(cluster, cluster.Nodes[1].Host);
-        await Eventually.Async(async () => (await WriteAsync(newer, Everyone)).Policy == 201);
-        (await WriteAsync(newer, Leads)).ShouldBe((201, 200));
-    }
 
     [Fact]
     public async Task Revocation_survives_a_rollback_during_which_the_older_version_rewrites_the_request()
@@ -104,7 +51,8 @@ public sealed class RoutingUpgradeTests
     {
         await using var site = NodesOnDatabase.Sqlite();
         var node = await site.StartNodeAsync();
-        (await WriteAsync(node, NewTerms[1])).Policy.ShouldBe(201);
+        var routed = JsonNode.Parse($$"""{"autoReject":[{"when":{{Always}},"reason":"Never on Fridays."}]}""");
+        (await Operator.SendAsync(node.Client, HttpMethod.Put, "/api/policies/routed", routed)).Status.ShouldBe(201);
         var folder = Path.GetDirectoryName(Released);
         string[] clients =
         [
@@ -128,19 +76,6 @@ public sealed class RoutingUpgradeTests
             (await site.ReadAsync("SELECT id FROM approval_requests")).Count.ShouldBe(requests.Count);
         }
     }
-
-    private static async Task UpgradeAsync(TestCluster cluster, HostProcess node)
-    {
-        (await node.StopAsync()).ShouldBe(0, node.Output);
-        node.Assembly = HostProcess.CurrentAssembly;
-        await node.StartAsync();
-        await cluster.MendAsync();
-    }
-
-    /// <summary>Sends the terms in a request and in a policy, and returns both status codes.</summary>
-    private static async Task<(int Request, int Policy)> WriteAsync(HostProcess node, string terms) => (
-        (await Ci.PostAsync(node.Client, "/api/approvals", JsonNode.Parse($$"""{"title":"Deploy",{{terms}}}"""))).Status,
-        (await Operator.SendAsync(node.Client, HttpMethod.Put, "/api/policies/routed", JsonNode.Parse($"{{{terms}}}"))).Status);
 
     private static async Task<int> RevokeAsync(HostProcess node, string id) => (await Ci.PostAsync(node.Client, $"/api/approvals/{id}/revoke", new { reason = "Mistake" })).Status;
 

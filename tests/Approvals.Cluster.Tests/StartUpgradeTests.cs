@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 
 namespace Approvals.Cluster.Tests;
 
-/// <summary>Upgrades three nodes of version 0.5.0 and rolls them back, while one run on each node competes for every approval.</summary>
+/// <summary>Upgrades the previous release and rolls it back, while a run on each of three nodes competes for every approval.</summary>
 [Collection("Under load")]
 [Trait("Tier", "Soak")]
 public sealed class StartUpgradeTests(ITestOutputHelper output)
@@ -21,45 +21,18 @@ public sealed class StartUpgradeTests(ITestOutputHelper output)
     [Fact]
     public async Task Each_approval_starts_exactly_one_run_during_an_upgrade_and_a_rollback()
     {
-        var released = ReleasedServer.Of("0.5.0");
+        var released = ReleasedServer.Previous;
         await using var cluster = await TestCluster.StartReleasedAsync(3, released);
         using var stop = new CancellationTokenSource();
         var load = Task.WhenAll(Enumerable.Range(0, 4).Select(_ => Task.Run(() => CompeteAsync(cluster, stop.Token))));
         await WorkAsync(cluster, load);
         await ReplaceNodesAsync(cluster, HostProcess.CurrentAssembly, load);
-        var recorded = await StartWithEventAsync(cluster);
         await ReplaceNodesAsync(cluster, released, load);
         await stop.CancelAsync();
         await load;
 
         output.WriteLine($"{contests.Count} approvals, each with three competing runs");
         contests.Where(contest => !contest.Value.Order().SequenceEqual([200, 409, 409])).ShouldBeEmpty();
-        var older = cluster.Nodes[0].Host.Client;
-        (await Ci.GetAsync(older, recorded)).Text("collectedAt").ShouldNotBeNull();
-        (await Ci.PostAsync(older, recorded + "/collect", key: "other")).Text("code").ShouldBe("already-collected");
-        (await Ci.PostAsync(older, recorded + "/collect", key: "run")).Status.ShouldBe(200);
-        (await Ci.PostAsync(older, recorded + "/result", new { outcome = "succeeded" })).Status.ShouldBe(200);
-        (await Ann.PostAsync(older, recorded + "/revoke", new { reason = "Done" })).Status.ShouldBe(200);
-        (await Ci.GetAsync(older, recorded + "/audit")).Status.ShouldBe(200);
-        (await Ci.GetAsync(older, "/api/approvals/history")).Status.ShouldBe(200);
-        using var request = new HttpRequestMessage(HttpMethod.Get, recorded + "/receipt");
-        request.Headers.Authorization = new("Bearer", Ci.Token);
-        using var receipt = await older.SendAsync(request);
-        receipt.IsSuccessStatusCode.ShouldBeTrue();
-    }
-
-    /// <returns>The path of an approval whose journal has the event.</returns>
-    private static async Task<string> StartWithEventAsync(TestCluster cluster)
-    {
-        var path = "";
-        // A node remembers an older one for a second.
-        await Eventually.Async(async () =>
-        {
-            path = await ApprovedAsync(cluster, 0);
-            var started = await SendAsync(cluster, 0, node => Ci.PostAsync(node, path + "/start", key: "run"));
-            return started.Body!.Value.GetProperty("version").GetInt32() == 4;
-        });
-        return path;
     }
 
     private static async Task<string> ApprovedAsync(TestCluster cluster, int first)
@@ -69,13 +42,6 @@ public sealed class StartUpgradeTests(ITestOutputHelper output)
         var path = "/api/approvals/" + created.Text("id");
         (await SendAsync(cluster, first + 1, node => Ann.PostAsync(node, path + "/approve"))).Status.ShouldBe(200);
         return path;
-    }
-
-    /// <summary>Starts as a client does: an older node has no such route, so the same key collects there.</summary>
-    private static async Task<Reply> StartAsync(HttpClient node, string path, string key)
-    {
-        var reply = await Ci.PostAsync(node, path + "/start", key: key);
-        return reply is { Status: 404, Body: null } ? await Ci.PostAsync(node, path + "/collect", key: key) : reply;
     }
 
     /// <summary>Tries the nodes in turn, until one gives a definite answer.</summary>
@@ -102,7 +68,8 @@ public sealed class StartUpgradeTests(ITestOutputHelper output)
         for (var round = 0; !stop.IsCancellationRequested; round++)
         {
             var path = await ApprovedAsync(cluster, round);
-            var runs = Enumerable.Range(0, 3).Select(run => SendAsync(cluster, run, node => StartAsync(node, path, $"run-{run}")));
+            var runs = Enumerable.Range(0, 3)
+                .Select(run => SendAsync(cluster, run, node => Ci.PostAsync(node, path + "/start", key: $"run-{run}")));
             contests[path] = [.. (await Task.WhenAll(runs)).Select(reply => reply.Status)];
         }
     }

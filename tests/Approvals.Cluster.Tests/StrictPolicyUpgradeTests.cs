@@ -5,14 +5,13 @@ using Approvals.Testing;
 
 namespace Approvals.Cluster.Tests;
 
-/// <summary>Checks that a released version never ignores a newer policy field, and that its CLI keeps working.</summary>
+/// <summary>Checks that the CLI of an earlier release sees no change in its policies after the server is upgraded.</summary>
 [Collection("Under load")]
 [Trait("Tier", "Soak")]
 public sealed class StrictPolicyUpgradeTests : IDisposable
 {
     private const string Mandatory = """ "stages":[{"rules":[{"min":1}],"mandatory":true}] """;
     private const string Enforced = """ "form":[{"name":"db","required":true}],"enforceForm":true """;
-    private const string SwitchedOff = """ "stages":[{"rules":[{"min":1}],"mandatory":false}],"enforceForm":false """;
 
     /// <summary>Version 0.2.0 accepts this policy, and this version has warnings about it.</summary>
     private const string WithWarnings = """
@@ -21,7 +20,6 @@ public sealed class StrictPolicyUpgradeTests : IDisposable
         """;
 
     private static readonly Person Operator = Person.Of("olga", "operator");
-    private static readonly Person Ci = Person.Of("ci", "requester");
 
     private readonly string policies = Directory.CreateTempSubdirectory("approvals-policies-").FullName;
 
@@ -30,85 +28,37 @@ public sealed class StrictPolicyUpgradeTests : IDisposable
     public void Dispose() => Directory.Delete(policies, recursive: true);
 
     [Fact]
-    public async Task Strict_fields_are_refused_until_no_older_node_can_run_and_the_older_CLI_sees_no_change()
-    {
-        await using var cluster = await TestCluster.StartReleasedAsync(2, released);
-        var newer = cluster.Nodes[0].Host;
-        var older = cluster.Nodes[1].Host;
-        await File.WriteAllTextAsync(Path.Combine(policies, "access.json"), WithWarnings);
-        (await ApplyAsync(older)).ShouldContain("access: created");
-        await UpgradeAsync(cluster, newer);
-
-        (await ApplyAsync(newer)).ShouldContain("access: unchanged");
-        (await CreateAsync(newer, Mandatory)).ShouldBe(503);
-        (await CreateAsync(older, Mandatory)).ShouldBe(400);
-        foreach (var terms in new[] { Mandatory, Enforced })
-        {
-            (await PutAsync(newer, "strict", terms)).ShouldBe(503, terms);
-            (await PutAsync(older, "strict", terms)).ShouldBe(400, terms);
-        }
-
-        (await PutAsync(newer, "plain", SwitchedOff)).ShouldBe(201);
-        (await CreateAsync(older, """ "policy":"plain" """)).ShouldBe(201);
-
-        await UpgradeAsync(cluster, older);
-        await Eventually.Async(async () => await PutAsync(newer, "strict", $"{Mandatory},{Enforced}") == 201);
-        (await CreateAsync(older, """ "policy":"strict" """)).ShouldBe(400);
-        (await CreateAsync(older, """ "policy":"strict","context":{"db":"orders"} """)).ShouldBe(201);
-        (await ApplyAsync(newer)).ShouldContain("access: unchanged");
-        await File.WriteAllTextAsync(Path.Combine(policies, "strict.json"), $"{{{Mandatory},{Enforced}}}");
-        (await ApplyAsync(newer)).ShouldContain("strict: unchanged");
-
-        (await older.StopAsync()).ShouldBe(0, older.Output);
-        older.Assembly = released;
-        await Should.ThrowAsync<InvalidOperationException>(older.StartAsync);
-        older.Output.ShouldContain("requires schema version 38 or later");
-    }
+    public Task CLI_of_0_2_0_sees_no_change_in_warnings_and_strict_fields() =>
+        ShouldSeeNoChangeAsync(WithWarnings, $"{Mandatory},{Enforced}");
 
     [Fact]
-    public async Task Version_0_3_0_never_misreads_a_condition_and_its_CLI_sees_no_change()
+    public Task CLI_of_0_3_0_sees_no_change_in_conditions_and_examples()
     {
         const string Listed = """ "autoApprove":{"not":{"not":{"path":"/command","op":"runsOnly","value":["ls"]}}} """;
         const string Posix = """ "autoApprove":{"not":{"path":"/command","op":"matches","value":"rm[[:space:]]"}} """;
         const string Examples = """ "examples":[{"name":"Any","expect":{"status":"pending"}}] """;
-        const string Masked = """ "context":{"db":"(sensitive)"},"autoApprove":{"path":"/db","op":"ne","value":"prod"} """;
         released = ReleasedServer.Of("0.3.0");
-        await using var cluster = await TestCluster.StartReleasedAsync(2, released);
-        var newer = cluster.Nodes[0].Host;
-        var older = cluster.Nodes[1].Host;
-        await File.WriteAllTextAsync(Path.Combine(policies, "access.json"), $$"""{"approvers":[],{{Posix}}}""");
-        (await ApplyAsync(older)).ShouldContain("access: created");
-        await UpgradeAsync(cluster, newer);
-
-        (await ApplyAsync(newer)).ShouldContain("access: unchanged");
-        (await CreateAsync(older, Listed)).ShouldBe(400);
-        (await PutAsync(older, "exact", Listed)).ShouldBe(400);
-        foreach (var terms in new[] { Listed, Posix, Examples })
-            (await PutAsync(newer, "exact", terms)).ShouldBe(503, terms);
-        foreach (var terms in new[] { Listed, Posix, Masked })
-            (await CreateAsync(newer, terms)).ShouldBe(503, terms);
-
-        await UpgradeAsync(cluster, older);
-        await Eventually.Async(async () => await PutAsync(newer, "exact", $"{Listed},{Examples}") == 201);
-        await File.WriteAllTextAsync(Path.Combine(policies, "exact.json"), $"{{{Listed},{Examples}}}");
-        (await ApplyAsync(newer)).ShouldMatch("(?s)access: unchanged.*exact: unchanged");
-
-        (await older.StopAsync()).ShouldBe(0, older.Output);
-        older.Assembly = released;
-        await Should.ThrowAsync<InvalidOperationException>(older.StartAsync);
-        older.Output.ShouldContain("requires schema version 45 or later");
+        return ShouldSeeNoChangeAsync($$"""{"approvers":[],{{Posix}}}""", $"{Listed},{Examples}");
     }
 
-    private static async Task UpgradeAsync(TestCluster cluster, HostProcess node)
+    /// <param name="earlier">A policy that the released server stores.</param>
+    /// <param name="newerTerms">The fields of a policy that only the upgraded server accepts.</param>
+    private async Task ShouldSeeNoChangeAsync(string earlier, string newerTerms)
     {
+        await using var site = await NodesOnDatabase.PostgresAsync();
+        site.Assembly = released;
+        var node = await site.StartNodeAsync();
+        await File.WriteAllTextAsync(Path.Combine(policies, "access.json"), earlier);
+        (await ApplyAsync(node)).ShouldContain("access: created");
         (await node.StopAsync()).ShouldBe(0, node.Output);
+
         node.Assembly = HostProcess.CurrentAssembly;
         await node.StartAsync();
-        await cluster.MendAsync();
-    }
 
-    private static async Task<int> CreateAsync(HostProcess node, string terms) =>
-        (await Ci.PostAsync(node.Client, "/api/approvals", JsonNode.Parse($$"""{"title":"Deploy",{{terms}}}"""))).Status;
+        (await PutAsync(node, "newer", newerTerms)).ShouldBe(201);
+        await File.WriteAllTextAsync(Path.Combine(policies, "newer.json"), $"{{{newerTerms}}}");
+        (await ApplyAsync(node)).ShouldMatch("(?s)access: unchanged.*newer: unchanged");
+    }
 
     private static async Task<int> PutAsync(HostProcess node, string name, string terms) =>
         (await Operator.SendAsync(node.Client, HttpMethod.Put, "/api/policies/" + name, JsonNode.Parse($"{{{terms}}}"))).Status;

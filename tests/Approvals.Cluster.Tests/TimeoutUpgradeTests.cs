@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 
 namespace Approvals.Cluster.Tests;
 
-/// <summary>Replaces two nodes of version 0.4.0, one at a time, while requests approve on timeout.</summary>
+/// <summary>Replaces two nodes of the previous release, one at a time, while requests approve on timeout.</summary>
 [Collection("Under load")]
 [Trait("Tier", "Soak")]
 public sealed class TimeoutUpgradeTests(ITestOutputHelper output)
@@ -13,26 +13,18 @@ public sealed class TimeoutUpgradeTests(ITestOutputHelper output)
     private const string Approved = "approved in stage 0";
     private const string ApprovedInSecondStage = "approved in stage 1";
 
-    private const string OlderNode = "rejected in stage 0 The timeout did not approve this request, "
-        + "because the next stage cannot open while a node of an older version is running.";
-
     private static readonly Person Ci = Person.Of("ci", "requester");
 
     [Fact]
-    public async Task Rolling_upgrade_is_no_gap_and_opens_stages_only_without_an_older_node()
+    public async Task Rolling_upgrade_is_no_gap_and_opens_stages_beside_the_previous_release()
     {
-        await using var cluster = await TestCluster.StartReleasedAsync(2, ReleasedServer.Of("0.4.0"));
+        await using var cluster = await TestCluster.StartReleasedAsync(2, ReleasedServer.Previous);
         var first = cluster.Nodes[0].Host;
         var second = cluster.Nodes[1].Host;
         var waiting = await CreateAsync(first, stages: 2, timeoutMs: 130_000);
 
         await UpgradeAsync(cluster, first, other: second);
-        // The restart moves the shards to the upgraded node. An older node applies its own rule to the requests that it hosts.
-        (await second.StopAsync()).ShouldBe(0, second.Output);
-        await second.StartAsync();
-        await cluster.MendAsync();
-        var mixed = await OutcomesAsync(first, stages: 2);
-        mixed.Except([Approved]).ShouldBe([OlderNode]);
+        (await OutcomesAsync(first, stages: 2)).ShouldAllBe(outcome => outcome == ApprovedInSecondStage);
         await UpgradeAsync(cluster, second, other: first);
 
         (await OutcomesAsync(second, stages: 2)).ShouldAllBe(outcome => outcome == ApprovedInSecondStage);

@@ -1,5 +1,4 @@
 using Approvals.Cluster.Tests.Support;
-using Approvals.Testing;
 
 namespace Approvals.Cluster.Tests;
 
@@ -40,26 +39,6 @@ public sealed class TwoPersonTests
         var logged = await site.ReadAsync("SELECT approval_id FROM admin_log WHERE type = 'key.created'");
         logged.Count.ShouldBe(Rounds + 1);
         logged.ShouldBeUnique();
-    }
-
-    [Fact]
-    [Trait("Tier", "Soak")]
-    public async Task Version_0_2_cannot_run_beside_two_person_administration()
-    {
-        var released = ReleasedServer.Of("0.2.0");
-        await using var site = await NodesOnDatabase.PostgresAsync();
-        var older = await site.StartNodeAsync();
-        (await older.StopAsync()).ShouldBe(0, older.Output);
-        older.Assembly = released;
-        await older.StartAsync();
-
-        var refusal = await Should.ThrowAsync<InvalidOperationException>(() => site.StartNodeAsync(Settings));
-        refusal.Message.ShouldContain("Approvals:Admin");
-
-        (await older.StopAsync()).ShouldBe(0, older.Output);
-        await site.StartNodeAsync(Settings);
-        await Should.ThrowAsync<InvalidOperationException>(older.StartAsync);
-        older.Output.ShouldContain("requires schema version 40 or later");
     }
 
     private static Task<Reply> CreateKeyAsync(HostProcess node, string name) => Olga.PostAsync(node.Client, "/api/keys", new { name });

@@ -3,6 +3,9 @@ namespace Approvals.Testing;
 /// <summary>The servers of earlier releases, which the system and soak tiers build.</summary>
 public static class ReleasedServer
 {
+    /// <summary>The server of the only release that can run beside this build.</summary>
+    public static string Previous => Of("0.6.0");
+
     /// <summary>The path of the server's assembly.</summary>
     /// <param name="version">A release, such as <c>0.2.0</c>.</param>
     public static string Of(string version)

@@ -3,7 +3,10 @@ using Approvals.Testing;
 
 namespace Approvals.Cli.Tests.Running;
 
-/// <summary>Nothing that this version's clients send on their own prevents the previous release from starting.</summary>
+/// <summary>
+/// Nothing that this version's clients send on their own prevents the previous release from starting. Earlier releases start after the
+/// migrations are reverted.
+/// </summary>
 [Trait("Tier", "System")]
 public sealed class RollbackAfterUseTests
 {
@@ -15,18 +18,19 @@ public sealed class RollbackAfterUseTests
     ];
 
     [Theory]
-    [InlineData("0.3.0")]
-    [InlineData("0.4.0")]
-    [InlineData("0.5.0")]
-    [InlineData("0.6.0")]
-    public async Task Release_starts_again_after_ordinary_work_with_the_new_clients(string version)
+    [InlineData("0.3.0", 43)]
+    [InlineData("0.4.0", 47)]
+    [InlineData("0.5.0", 52)]
+    [InlineData("0.6.0", null)]
+    public async Task Release_starts_again_after_ordinary_work_with_the_new_clients(string version, int? revertTo)
     {
         var released = ReleasedServer.Of(version);
         var service = new RealService { Assembly = released };
         await service.InitializeAsync();
         try
         {
-            await RestartAsync(service, Built.Host);
+            await service.KillAsync();
+            await StartAsync(service, Built.Host);
             using var scripts = new RunScripts(service);
             WriteScripts(scripts.Folder);
             string[] commands =
@@ -41,7 +45,16 @@ public sealed class RollbackAfterUseTests
                 ids.Add(id);
             }
 
-            await RestartAsync(service, released);
+            await service.KillAsync();
+            if (revertTo is not null)
+            {
+                var database = service.Settings["Database__ConnectionString"];
+                var revert = $"dotnet '{Built.Host}' db migrate --to {revertTo} --allow-data-loss";
+                var reverted = await scripts.RunAsync(revert, ("Database__ConnectionString", database));
+                reverted.Exit.ShouldBe(0, reverted.Error);
+            }
+
+            await StartAsync(service, released);
 
             foreach (var id in ids)
                 ((string?)(await scripts.Ann.GetAsync(id))["status"]).ShouldBe("approved");
@@ -53,9 +66,8 @@ public sealed class RollbackAfterUseTests
         }
     }
 
-    private static async Task RestartAsync(RealService service, string assembly)
+    private static async Task StartAsync(RealService service, string assembly)
     {
-        await service.KillAsync();
         service.Assembly = assembly;
         await service.StartAsync();
     }

@@ -26,9 +26,6 @@ internal sealed class CheckedRun
 
     public Content Content { get; }
 
-    /// <summary>True if nodes before 0.5.0 processed some of the timeouts.</summary>
-    public bool HasOlderNodes { get; init; }
-
     public LatenessRules Lateness { get; }
 
     public IReadOnlyDictionary<Guid, ApprovalReplay> Replays { get; }

@@ -39,9 +39,6 @@ internal sealed class Client(int number, LoadUsers users, SharedApprovals shared
         }
     }
 
-    /// <summary>False if nodes before 0.4.0 take part, which accept votes for different amounts.</summary>
-    public bool SendsAmounts { get; init; }
-
     private Task StepAsync(CancellationToken cancellationToken)
     {
         var roll = random.Next(100);
@@ -53,7 +50,7 @@ internal sealed class Client(int number, LoadUsers users, SharedApprovals shared
             new(verb, by, method, path + rest) { Approval = known.Id, Body = body, Argument = argument };
         return roll switch
         {
-            < 26 when SendsAmounts => AnswerAsync(
+            < 26 => AnswerAsync(
                 known, On(Verb.Approve, voter, HttpMethod.Post, "/approve", Amount(roll % 2), $"{roll % 2}"), cancellationToken),
             < 48 => AnswerAsync(known, On(Verb.Approve, voter, HttpMethod.Post, "/approve"), cancellationToken),
             < 53 => AnswerAsync(known, On(Verb.Reject, voter, HttpMethod.Post, "/reject", new { reason = "no" }), cancellationToken),

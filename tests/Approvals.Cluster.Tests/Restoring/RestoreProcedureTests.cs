@@ -162,7 +162,7 @@ public sealed class RestoreProcedureTests
     [InlineData("sqlite", false)]
     [InlineData("postgres", true)]
     [InlineData("postgres", false)]
-    public async Task Roll_back_one_release(string provider, bool isFromBackup)
+    public async Task Roll_back_to_an_earlier_release(string provider, bool isFromBackup)
     {
         await using var site = await Installation.CreateAsync(provider);
         var restrictions = await UpgradeAndRestrictAsync(site, provider);
@@ -179,7 +179,7 @@ public sealed class RestoreProcedureTests
     [Theory]
     [InlineData("sqlite")]
     [InlineData("postgres")]
-    public async Task Previous_release_is_kept_out_after_an_incomplete_restore(string provider)
+    public async Task Earlier_release_is_kept_out_after_an_incomplete_restore(string provider)
     {
         await using var site = await Installation.CreateAsync(provider);
         await UpgradeAndRestrictAsync(site, provider);
@@ -188,7 +188,7 @@ public sealed class RestoreProcedureTests
         var revert = Manual.StepsOf("upgrade.md", "Revert database migrations").Single();
         (await Should.ThrowAsync<InvalidOperationException>(() => site.RunAsync(revert))).Message.ShouldContain("incomplete restores");
         await Should.ThrowAsync<InvalidOperationException>(() => site.StartAsync(ReleasedServer.Of("0.4.0")));
-        await Eventually.Async(() => site.Node.Output.Contains("0050_incomplete_restores", StringComparison.Ordinal));
+        await Eventually.Async(() => site.Node.Output.Contains("requires schema version", StringComparison.Ordinal));
     }
 
     private static async Task RecoverWithNodeUpAsync(int? timeoutMs)

@@ -25,6 +25,9 @@ internal sealed class NodesOnDatabase : IAsyncDisposable
     /// <inheritdoc cref="HostProcess.Launcher"/>
     public IReadOnlyList<string> Launcher { get; set; } = [];
 
+    /// <summary>The server that new nodes run.</summary>
+    public string Assembly { get; set; } = HostProcess.CurrentAssembly;
+
     public static NodesOnDatabase Sqlite() => new(new(StringComparer.Ordinal) { ["Database__Provider"] = "sqlite" });
 
     /// <param name="server">The PostgreSQL server; null for the server that all tests share.</param>
@@ -51,7 +54,7 @@ internal sealed class NodesOnDatabase : IAsyncDisposable
         };
         foreach (var (key, value) in more)
             all[key] = value;
-        var node = new HostProcess(Directory, all) { Launcher = Launcher };
+        var node = new HostProcess(Directory, all) { Launcher = Launcher, Assembly = Assembly };
         nodes.Add(node);
         await node.StartAsync();
         return node;

@@ -37,7 +37,8 @@ internal sealed class TestCluster : IAsyncDisposable
         StartAsync(new TestCluster(namespaces, HostProcess.CurrentAssembly), count, server, settings);
 
     /// <param name="assembly">The server assembly of an earlier release.</param>
-    public static Task<TestCluster> StartReleasedAsync(int count, string assembly) => StartAsync(new TestCluster(namespaces: false, assembly), count, null, []);
+    public static Task<TestCluster> StartReleasedAsync(int count, string assembly, params (string Key, string Value)[] settings) =>
+        StartAsync(new TestCluster(namespaces: false, assembly), count, null, settings);
 
     private static async Task<TestCluster> StartAsync(TestCluster cluster, int count, PostgresServer? server, (string Key, string Value)[] settings)
     {

@@ -26,9 +26,6 @@ internal static class TimeoutCheck
         if (timeout.Text("reason") == OutageReason && !run.Lateness.HadFault(start, timeout.At))
             return "it blames an outage, and there was no fault";
         var mayPass = replay.TimeoutAction == "approve" && !replay.AwaitsMandatoryStage(before) && timeout.Text("reason") != OutageReason;
-        // Versions before 0.5.0 do not count the silent approvers.
-        if (mayPass && run.HasOlderNodes && actual == "approved")
-            return null;
         var passing = before.Stage + 1 < replay.Stages.Count ? "open the next stage" : "approved";
         var expected = mayPass && IsCompletedBySilence(replay, before, start, run) ? passing : "rejected";
         return actual == expected ? null : $"a timeout was to make it {expected}";
