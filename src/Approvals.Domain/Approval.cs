@@ -256,8 +256,8 @@ public abstract record Approval
         public Revocation? Revocation { get; init; }
 
         /// <summary>
-        /// When the action started. It is stored in <c>collected_decisions</c> and not with the state, because older versions write only
-        /// that table.
+        /// When the action started. It is stored in <c>collected_decisions</c> and not with the state, because versions before 0.6.0 wrote
+        /// only that table.
         /// </summary>
         public DateTimeOffset? CollectedAt { get; init; }
 

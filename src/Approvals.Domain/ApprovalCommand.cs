@@ -163,10 +163,6 @@ public abstract record ApprovalCommand
         /// <summary>True for <c>collect</c>, whose released callers cannot wait for another run.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsCollection { get; init; }
-
-        /// <summary>True while a node runs that knows neither this command nor its event. The start then has no event or order.</summary>
-        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-        public bool IsBesideOlderNode { get; init; }
     }
 
     /// <summary>Frees the concurrency group of a waiting approval from a run that will report no result.</summary>

@@ -69,7 +69,7 @@ public sealed class DecisionContext(Guid id, Approval? approval, DateTimeOffset 
         FreezeChanges = freezeChanges,
         Start = start,
         Group = group,
-        Changed = start?.IsFirst == true || events.Exists(recorded => recorded.Actor is not null),
+        Changed = events.Exists(recorded => recorded.Actor is not null),
     };
 
     /// <summary>Returns the freezes, and makes the commit fail unless the same freezes are active by the database's clock.</summary>

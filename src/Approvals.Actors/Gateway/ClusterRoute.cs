@@ -49,8 +49,7 @@ internal sealed class ClusterRoute : IDisposable
         var (sentAt, areChanging) = (services.Clock.Now, services.Members.AreChanging);
         var limit = services.Options.TimeLimits.Scale(areChanging ? ShardLimitWhileChanging : ShardLimit);
         var execute = new ExecuteCommand(id, command, Guid.NewGuid(), sentAt + limit) { TraceParent = EntityTraces.Current };
-        // An older node may host the shard, and would drop a command that it does not know.
-        if (services.Members.IsOutOfReach(Shard.Of(id)) || command is ApprovalCommand.Start { IsBesideOlderNode: true })
+        if (services.Members.IsOutOfReach(Shard.Of(id)))
             return Count(byStandIn, await AskStandInAsync(execute, sentAt));
         // While members are changing, even a shard of this node can hold messages back, and a timer that is due has no time to wait.
         var isUrgent = areChanging && command is ApprovalCommand.RunDueTimers && services.Active.Find(id) is null;

@@ -54,7 +54,7 @@ public sealed class StartWait(
         var approval = seen.IsPending ? await reader.FindAsync(request.Id, caller, request.Context.RequestAborted) : seen.Decided;
         if (approval is null)
             return new CommandResult(null, Refusal.NotFound, Changed: false);
-        // Only the entity's answer says whether another run counts, because no run does beside an older node.
+        // The wait for another run begins only after the entity has named that run in its refusal.
         var refusal = Judge(approval).Refusal;
         return refusal is null or { Code: RefusalCode.InProgress } ? null : new CommandResult(approval, refusal, Changed: false);
 

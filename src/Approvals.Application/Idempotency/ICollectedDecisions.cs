@@ -22,7 +22,4 @@ public interface ICollectedDecisions
     /// <param name="id">A decided approval.</param>
     /// <param name="collector">The same for all retries of one call, and different for any other call.</param>
     Task<bool> CollectAsync(Guid id, string collector, CancellationToken cancellationToken);
-
-    /// <summary>Updates the messages that show an approval, after a start that has no event.</summary>
-    Task UpdateMessagesAsync(Guid id, CancellationToken cancellationToken);
 }

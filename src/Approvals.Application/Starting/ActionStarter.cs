@@ -1,4 +1,3 @@
-using Approvals.Application.Cluster;
 using Approvals.Application.Commands;
 using Approvals.Application.Gateway;
 using Approvals.Application.Idempotency;
@@ -10,7 +9,7 @@ namespace Approvals.Application.Starting;
 
 /// <summary>Sends starts to the entities, for every entry point. Nothing here waits.</summary>
 /// <remarks>All methods throw what <see cref="IApprovalGateway.AskAsync"/> throws.</remarks>
-public sealed class ActionStarter(IApprovalGateway gateway, IApprovalReader reader, IOlderVersions older, ICollectedDecisions collected)
+public sealed class ActionStarter(IApprovalGateway gateway, IApprovalReader reader, ICollectedDecisions collected)
 {
     /// <summary>A run for a caller that has sent no key, and therefore cannot repeat its call.</summary>
     public static string NewRun() => Guid.NewGuid().ToString("N");
@@ -18,17 +17,13 @@ public sealed class ActionStarter(IApprovalGateway gateway, IApprovalReader read
     /// <returns>Without a refusal only if the action may start now. Without the approval if the caller may not see it.</returns>
     public async Task<CommandResult> StartAsync(Guid id, ApprovalCommand.Start command, CancellationToken cancellationToken)
     {
-        var isBesideOlderNode = await older.WasOneRunningAsync(NewFeature.Starts, cancellationToken);
         // An entity executes every command that it receives, so this is the last moment at which a disconnect uses up nothing.
         cancellationToken.ThrowIfCancellationRequested();
-        var result = await gateway.AskAsync(id, command with { IsBesideOlderNode = isBesideOlderNode }, cancellationToken);
+        var result = await gateway.AskAsync(id, command, cancellationToken);
         if (result.Refusal?.Code == RefusalCode.NotFound)
             return result with { Approval = null };
         if (result.Refusal is not null)
             return await result.WithStoredFactsAsync(reader, cancellationToken);
-
-        if (isBesideOlderNode && result.Changed)
-            await collected.UpdateMessagesAsync(id, CancellationToken.None);
         return result.WithFreezesConfirmed();
     }
 

@@ -30,8 +30,7 @@ public static class StartRules
         if (isTaken && verdict is not StartVerdict.Stop)
             return new StartVerdict.Stop(verdict.Status, Refusal.AlreadyCollected);
 
-        var waitsForRuns = command is { IsCollection: false, IsBesideOlderNode: false };
-        if (verdict is StartVerdict.Go && waitsForRuns && approval.Group?.RunningBeside(command.Run) is { } running)
+        if (verdict is StartVerdict.Go && !command.IsCollection && approval.Group?.RunningBeside(command.Run) is { } running)
             return new StartVerdict.Wait(Refusal.InProgress(approval.Id, running.Id));
         return verdict;
     }
@@ -59,11 +58,10 @@ public static class StartRules
         context.CommitBefore(approval.ValidUntil);
         // The action of an administration request is its change, which the administration log records.
         var isFirst = approval.CollectedBy is null && approval.Request.Administration is null;
-        if (isFirst && !command.IsBesideOlderNode)
+        if (isFirst)
             context.Accept(command, command.Caller, new ApprovalEvent.Started(command.ReportsResult));
         context.Claim(command.Run, isFirst);
-        if (!command.IsBesideOlderNode)
-            OrderRules.RecordStart(context, command.Run, holds: command.ReportsResult);
+        OrderRules.RecordStart(context, command.Run, holds: command.ReportsResult);
         return GuardResult.Done;
     }
 

@@ -76,7 +76,7 @@ internal sealed class CollectedDecisions(SqlDatabase database) : ICollectedDecis
     /// Queues the same update as a successful result does, if a message can be updated. If the newest event is still in the outbox, its
     /// deliveries are sent later and show the collection anyway.
     /// </summary>
-    public Task UpdateMessagesAsync(Guid id, CancellationToken cancellationToken) => database.Requests.ExecuteAsync(
+    private Task<int> UpdateMessagesAsync(Guid id, CancellationToken cancellationToken) => database.Requests.ExecuteAsync(
         $"""
         INSERT INTO approval_intents (approval_id, created_at, version, shard, priority, event, channels, recipients)
         SELECT r.id, clock_timestamp(), r.version, n.shard, n.priority, '{EnumNames.Of(NotificationKind.ResultReported)}',

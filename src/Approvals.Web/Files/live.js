@@ -65,7 +65,7 @@ function check() {
   // The server applies an approved change within seconds.
   else if (document.querySelector("main [data-applying]") && !document.hidden) catchUp();
   // Without a stream everything on the page is read again, at most every 15 s. So is the cluster page, because a node can fail while no approval changes.
-  // The stream does not report a start that was made beside an older node either.
+  // An approval that has not started can expire or be superseded without an event in the stream.
   else if ((!root.dataset.live || document.querySelector("main :is([data-renews=often], [data-unstarted])")) && !document.hidden && now - caughtUp > 15000) catchUp();
 }
 

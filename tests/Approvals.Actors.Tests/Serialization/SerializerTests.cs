@@ -170,6 +170,16 @@ public sealed class SerializerTests : IAsyncLifetime
     }
 
     [Fact]
+    public void Start_with_a_member_that_only_version_0_6_0_has_is_read()
+    {
+        var start = Golden("start.1", null);
+        var sent = start.Replace("\"reportsResult\"", "\"isBesideOlderNode\":false,\"reportsResult\"", StringComparison.Ordinal);
+
+        sent.ShouldNotBe(start);
+        Text(Serializer.ToBinary(Serializer.FromBinary(Encoding.UTF8.GetBytes(sent), "start.1"))).ShouldBe(start);
+    }
+
+    [Fact]
     public void Every_type_of_message_and_command_has_a_golden_file()
     {
         var files = Directory.GetFiles(Path.Combine(AppContext.BaseDirectory, "Serialization", "Golden")).Select(Path.GetFileNameWithoutExtension);

@@ -110,8 +110,6 @@ public sealed class CreateApprovalHandlerTests : IRecentCreates, ICollectedDecis
 
     Task<bool> ICollectedDecisions.CollectAsync(Guid id, string collector, CancellationToken cancellationToken) => throw new NotSupportedException();
 
-    Task ICollectedDecisions.UpdateMessagesAsync(Guid id, CancellationToken cancellationToken) => throw new NotSupportedException();
-
     private Guid Mint()
     {
         minted.Add(new Guid(minted.Count + 1, 0, 0, new byte[8]));

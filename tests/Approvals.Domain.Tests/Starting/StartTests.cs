@@ -33,13 +33,15 @@ public sealed class StartTests
     }
 
     [Fact]
-    public void Start_beside_an_older_node_claims_the_approval_without_an_event()
+    public void Stored_collection_without_an_event_keeps_the_approval_for_its_run()
     {
-        var started = Given(Requested(), Approved(Ann)).When(First with { IsBesideOlderNode = true }).ThenUnchanged();
+        var collected = Given(Requested(), Approved(Ann)).Decision() with { CollectedBy = "first", CollectedAt = Start };
 
-        started.Last!.Start.ShouldNotBeNull().IsFirst.ShouldBeTrue();
-        started.Decision().CollectedAt.ShouldBe(Start);
-        started.When(Second).ThenRefused(RefusalCode.AlreadyCollected).When(First).ThenUnchanged();
+        var repeat = Decider.Decide(Id, collected, First, Start, freezes: FreezeSet.None);
+        var other = Decider.Decide(Id, collected, Second, Start, freezes: FreezeSet.None);
+
+        (repeat.Refusal, repeat.Events.Count, repeat.Start!.IsFirst).ShouldBe((null, 0, false));
+        other.Refusal!.Code.ShouldBe(RefusalCode.AlreadyCollected);
     }
 
     [Fact]

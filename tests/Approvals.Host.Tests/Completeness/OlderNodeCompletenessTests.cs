@@ -4,14 +4,12 @@ using Approvals.Application.Commands;
 using Approvals.Application.Freezes;
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.Reading;
-using Approvals.Application.Starting;
 using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Creation;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Reporting;
 using Approvals.Domain.Requests;
-using Approvals.Host.Tests.Api.Support;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Completeness;
@@ -126,21 +124,6 @@ public sealed class OlderNodeCompletenessTests
         var (feature, call) = GuardedEvents[name];
 
         (await RefusedFeatureAsync(call)).ShouldBe(feature, $"The call that leads to {name} does not exclude older nodes. {Recipe}.");
-    }
-
-    [Fact]
-    public async Task Start_has_no_event_while_an_older_node_is_running_and_does_not_exclude_that_node()
-    {
-        var older = new RunningOlderNode();
-        var approved = EventExamples.Approved;
-        var gateway = new InMemoryGateway { Collected = new FakeDeliveries(), Now = approved.UpdatedAt };
-        gateway.Store.Put(approved);
-        var starter = new ActionStarter(gateway, reader: null!, older, gateway.Collected);
-
-        var result = await starter.StartAsync(approved.Id, new(PolicyExample.Requester, "run"), CancellationToken.None);
-
-        (result.Refusal, result.Changed, older.Refused).ShouldBe((null, true, null));
-        gateway.Store.Rows(approved.Id).ShouldBeEmpty();
     }
 
     [Fact]

@@ -202,15 +202,13 @@ public abstract class FreezeContract : CommandContract
         (await Collected.CollectAsync(id, "second", default)).ShouldBeTrue();
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Start_loses_to_a_collection_that_it_has_not_seen(bool isBesideOlderNode)
+    [Fact]
+    public async Task Start_loses_to_a_collection_that_it_has_not_seen()
     {
         var (id, other) = (await VotedAsync(), await VotedAsync());
-        var late = await DecideAsync(id, StartOf("late") with { IsBesideOlderNode = isBesideOlderNode });
-        var unaffected = await DecideAsync(other, StartOf("late") with { IsBesideOlderNode = isBesideOlderNode });
-        // Version 0.5.0 collects with the same statement.
+        var late = await DecideAsync(id, StartOf("late"));
+        var unaffected = await DecideAsync(other, StartOf("late"));
+        // This claim adds no event, so the version does not show it.
         (await Collected.CollectAsync(id, "early", default)).ShouldBeTrue();
 
         (await Task.WhenAll(AppendAsync(late), AppendAsync(unaffected))).ShouldBe([false, true]);

@@ -1,4 +1,5 @@
 using Approvals.Application.Holds;
+using Approvals.Application.Idempotency;
 using Approvals.Application.Journal;
 using Approvals.Application.Maintenance;
 using Approvals.Application.Reading;
@@ -41,7 +42,7 @@ public abstract class OrderContract : CommandContract
     {
         var id = await ApprovedAsync();
         var start = await DecideAsync(id, StartOf("new"));
-        await RunAsync(id, StartOf("older node") with { IsBesideOlderNode = true });
+        (await Services.GetRequiredService<ICollectedDecisions>().CollectAsync(id, "other", default)).ShouldBeTrue();
 
         (await AppendAsync(start)).ShouldBeFalse();
 

@@ -23,7 +23,7 @@ internal static class OneStart
         if (world.Groups.Values.Any(group => group.Running.Any(running => running.Id == request.Id)) != request.HoldsGroup)
             yield return "The product and the model disagree on whether the request holds its group.";
 
-        var expected = starts is [{ IsBesideOlderNode: false }, ..] ? 1 : 0;
+        var expected = starts.Count > 0 ? 1 : 0;
         var events = request.Ledger.Events.Count(recorded => recorded.Event is ApprovalEvent.Started);
         if (events != expected)
             yield return $"The journal has {events} starts instead of {expected}.";

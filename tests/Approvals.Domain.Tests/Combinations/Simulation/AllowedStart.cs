@@ -3,7 +3,7 @@ using Approvals.Domain.Principals;
 namespace Approvals.Domain.Tests.Combinations.Simulation;
 
 /// <summary>A start that the service allowed, with what the model knew at that moment.</summary>
-internal sealed record AllowedStart(Principal By, string Run, bool IsBesideOlderNode)
+internal sealed record AllowedStart(Principal By, string Run)
 {
     public required bool WasSuperseded { get; init; }
 

@@ -197,10 +197,9 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
         // Requests with the same key are one run, so deployments mostly use their own.
         if (hasDeployments && !random.OneIn(3))
             run += request.Submission.Number;
-        var isBesideOlderNode = random.OneIn(4);
         var holds = !random.OneIn(3);
-        var text = $"{sender} starts run {run}{(holds ? " with a result" : "")}{(isBesideOlderNode ? " beside an older node" : "")}";
-        return On(request, text, (current, found) => current.Start(found, sender, run, isBesideOlderNode, holds));
+        var text = $"{sender} starts run {run}{(holds ? " with a result" : "")}";
+        return On(request, text, (current, found) => current.Start(found, sender, run, holds));
     }
 
     private Step ReleaseOwn()

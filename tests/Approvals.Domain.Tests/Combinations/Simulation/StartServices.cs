@@ -7,15 +7,10 @@ namespace Approvals.Domain.Tests.Combinations.Simulation;
 /// <summary>Like <see cref="Services"/>, for starts.</summary>
 internal static class StartServices
 {
-    public static string? Start(
-        this World world, TrackedRequest request, Principal sender, string key, bool isBesideOlderNode, bool reportsResult)
+    public static string? Start(this World world, TrackedRequest request, Principal sender, string key, bool reportsResult)
     {
         var run = $"{sender} {key}";
-        var command = new ApprovalCommand.Start(world.CallerOf(sender), run)
-        {
-            IsBesideOlderNode = isBesideOlderNode,
-            ReportsResult = reportsResult,
-        };
+        var command = new ApprovalCommand.Start(world.CallerOf(sender), run) { ReportsResult = reportsResult };
         var freezes = world.Fault == PlantedFault.StartIgnoresFreezes ? FreezeSet.None : world.Snapshot;
         // An entity applies due timers first, and those may need evidence.
         world.Send(request, new ApprovalCommand.RunDueTimers());
@@ -25,16 +20,15 @@ internal static class StartServices
             return refusal.Detail;
 
         var isWithdrawn = request.Ledger.Has<ApprovalEvent.Revoked>() || request.Ledger.Has<ApprovalEvent.Erased>();
-        request.Starts.Add(new AllowedStart(sender, run, isBesideOlderNode)
+        request.Starts.Add(new AllowedStart(sender, run)
         {
             WasFrozen = world.IsFrozen(request),
             WasValid = request.IsApproved && !isWithdrawn && !request.IsExpiredAt(world.Now),
             WasSuperseded = world.HasSuccessor(request, run),
-            OverlapsRun = !isBesideOlderNode && world.RunningBeside(request, run) is not null,
+            OverlapsRun = world.RunningBeside(request, run) is not null,
         });
-        if (!isBesideOlderNode)
-            request.OrderedRuns.Add(run);
-        request.HoldsGroup |= reportsResult && !isBesideOlderNode && request.Group is not null;
+        request.OrderedRuns.Add(run);
+        request.HoldsGroup |= reportsResult && request.Group is not null;
         world.Save(request, result);
         return null;
     }

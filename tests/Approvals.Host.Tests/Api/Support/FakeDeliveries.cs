@@ -92,8 +92,6 @@ internal sealed class FakeDeliveries : INotificationStore, IDeliveryLog, IPrefer
 
     public Task<bool> CollectAsync(Guid id, string collector, CancellationToken cancellationToken) => Task.FromResult(collectors.GetOrAdd(id, collector) == collector);
 
-    public Task UpdateMessagesAsync(Guid id, CancellationToken cancellationToken) => Task.CompletedTask;
-
     private IEnumerable<InAppNotification> Of(Caller reader) =>
         Items.Values.Where(notification => notification.Recipient == reader.Self.Text || reader.Groups.Any(group => group.Text == notification.Recipient));
 }
