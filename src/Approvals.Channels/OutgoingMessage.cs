@@ -3,6 +3,7 @@ using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Silence;
+using Approvals.Domain.Starting;
 using Approvals.Facts.Notices;
 using Approvals.Facts.Summary;
 
@@ -34,6 +35,9 @@ public sealed record OutgoingMessage
 
     /// <summary>The approval as it is now, which may be later than the event.</summary>
     public required Approval Approval { get; init; }
+
+    /// <summary>The facts as read for this attempt, if a program may act on the message. Null otherwise, as for a preview.</summary>
+    public StartFacts? StartFacts { get; init; }
 
     /// <summary>The database's time at this attempt.</summary>
     public required DateTimeOffset Now { get; init; }

@@ -14,6 +14,10 @@ using Approvals.Domain.Starting;
 namespace Approvals.Domain;
 
 /// <summary>The state of one approval: <see cref="Pending"/>, or <see cref="Decided"/> with its decision.</summary>
+/// <remarks>
+/// <see cref="Freezes"/>, <see cref="Group"/>, <see cref="Decided.CollectedBy"/> and <see cref="Decided.RestoredAt"/> are also null if they
+/// were not loaded. The rules for a start therefore take them from <see cref="StartFacts"/>.
+/// </remarks>
 public abstract record Approval
 {
     private Approval()

@@ -256,10 +256,10 @@ public sealed record ApprovalView
 
     /// <summary>The whole approval, for a program that may act on it.</summary>
     /// <param name="now">The database's time.</param>
-    public static ApprovalView ForProgram(Approval approval, FreezeSet freezes, DateTimeOffset now)
+    public static ApprovalView ForProgram(Approval approval, StartFacts facts, DateTimeOffset now)
     {
-        var view = Of(approval.Under(freezes), now);
-        var status = StartRules.Judge(approval, freezes, now).Status;
+        var view = Of(approval.Under(facts.Freezes), now);
+        var status = StartRules.Judge(approval, facts, now).Status;
         return status == view.EffectiveStatus ? view : view with { EffectiveStatus = status, Hold = view.StartHold };
     }
 

@@ -1,5 +1,6 @@
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Starting;
 
 namespace Approvals.Domain;
 
@@ -63,8 +64,7 @@ public sealed class AvailableActions
     public AvailableAction RevokeApproval => field ??= Try(new ApprovalCommand.Revoke(caller, "-"));
 
     /// <summary>Freeing the concurrency group from the approval's own run, or from the run that it waits for.</summary>
-    public AvailableAction ReleaseRun =>
-        field ??= Try(new ApprovalCommand.ReleaseRun(caller, approval.RunToReleaseAt(now) ?? Guid.Empty, "-"));
+    public AvailableAction ReleaseRun => field ??= TryRelease();
 
     /// <summary>Ending what the approval allows for later requests.</summary>
     public AvailableAction EndAllowance => field ??= Try(new ApprovalCommand.EndAllowance(caller));
@@ -86,9 +86,15 @@ public sealed class AvailableActions
     public AvailableActions WithStrandingWarning() =>
         new(approval, caller, now, revision) { Approve = Approve with { StrandsLaterStage = true } };
 
-    private AvailableAction Try(ApprovalCommand command)
+    private static AvailableAction OutcomeOf(DecisionResult result) =>
+        result.Refusal is null && result.Changed ? AvailableAction.Available(result.After!) : AvailableAction.Unavailable(result.Refusal);
+
+    private AvailableAction Try(ApprovalCommand command) =>
+        OutcomeOf(Decider.Decide(approval.Id, approval, command with { Revision = revision }, now));
+
+    private AvailableAction TryRelease()
     {
-        var result = Decider.Decide(approval.Id, approval, command with { Revision = revision }, now);
-        return result.Refusal is null && result.Changed ? AvailableAction.Available(result.After!) : AvailableAction.Unavailable(result.Refusal);
+        var release = new ApprovalCommand.ReleaseRun(caller, approval.RunToReleaseAt(now) ?? Guid.Empty, "-") { Revision = revision };
+        return OutcomeOf(Decider.Decide(approval.Id, approval, StartFacts.AssumedFor(approval), release, now));
     }
 }

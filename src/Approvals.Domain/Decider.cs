@@ -21,6 +21,7 @@ public static class Decider
     private static readonly TimeSpan LongestCommit = TimeSpan.FromSeconds(2);
 
     /// <summary>Decides a command. Timers that are due are applied first, so that nobody votes after the deadline.</summary>
+    /// <remarks>A start, a redemption or the release of a run needs the overload with <see cref="StartFacts"/>.</remarks>
     /// <param name="approval">The newest known state; null if there is none. The database confirms it when the result is committed.</param>
     /// <param name="now">The database's time.</param>
     /// <param name="commandId">The same for every repeat of this command by the transport; empty if the command is sent only once.</param>
@@ -31,6 +32,21 @@ public static class Decider
         SilenceEvidence? evidence = null, FreezeSet? freezes = null)
     {
         var context = new DecisionContext(id, approval, now, commandId) { Evidence = evidence, Freezes = freezes ?? approval?.Freezes };
+        return Decide(context, command, facts: null);
+    }
+
+    /// <summary>Decides any command, with the facts that a start needs. The other overload describes the remaining parameters.</summary>
+    public static DecisionResult Decide(
+        Guid id, Approval? approval, StartFacts facts, ApprovalCommand command, DateTimeOffset now, Guid commandId = default,
+        SilenceEvidence? evidence = null)
+    {
+        var state = approval is null ? null : facts.ApplyTo(approval);
+        return Decide(new DecisionContext(id, state, now, commandId) { Evidence = evidence, Freezes = facts.Freezes }, command, facts);
+    }
+
+    private static DecisionResult Decide(DecisionContext context, ApprovalCommand command, StartFacts? facts)
+    {
+        var approval = context.Approval;
         TimerRules.ApplyDue(context);
         context.NotAfter = LatestCommitOf(context, approval);
         var wasReady = context.Approval?.Ready is not null;
@@ -51,9 +67,9 @@ public static class Decider
             ApprovalCommand.Exempt exempt => ExemptionRules.Exempt(context, exempt),
             ApprovalCommand.ReturnToApprovers withdrawn => HoldRules.ReturnToApprovers(context, withdrawn),
             ApprovalCommand.Supersede supersede => CompletionRules.Supersede(context, supersede),
-            ApprovalCommand.Start start => StartRules.Start(context, start),
-            ApprovalCommand.ReleaseRun release => OrderRules.Release(context, release),
-            ApprovalCommand.Redeem redeem => RedemptionRules.Redeem(context, redeem),
+            ApprovalCommand.Start start => StartRules.Start(context, start, Required(facts)),
+            ApprovalCommand.ReleaseRun release => OrderRules.Release(context, release, Required(facts)),
+            ApprovalCommand.Redeem redeem => RedemptionRules.Redeem(context, redeem, Required(facts)),
             ApprovalCommand.Revoke revoke => RevocationRules.Revoke(context, revoke),
             ApprovalCommand.ReportResult report => ResultRules.Report(context, report),
             ApprovalCommand.UseAllowance use => AllowanceRules.Use(context, use),
@@ -72,6 +88,9 @@ public static class Decider
             context.NotAfter = LatestCreationOf(context);
         return context.Conclude(result.Refusal);
     }
+
+    private static StartFacts Required(StartFacts? facts) =>
+        facts ?? throw new InvalidOperationException("This command cannot be decided without the facts that a start needs.");
 
     /// <summary>
     /// A new approval must be committed before its first timer is due, because no node can run a timer that is not stored yet.

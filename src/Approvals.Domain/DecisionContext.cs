@@ -83,10 +83,6 @@ public sealed class DecisionContext(Guid id, Approval? approval, DateTimeOffset 
         return Freezes;
     }
 
-    /// <summary>Like <see cref="ConsultFreezes"/>, for a command that lets an action run. Throws if the freezes are unknown.</summary>
-    internal FreezeSet RequireFreezes() =>
-        Freezes is null ? throw new InvalidOperationException("This command cannot be decided without the freezes.") : ConsultFreezes();
-
     /// <summary>Gives the approval to a run, and makes the commit fail if another run has it.</summary>
     internal void Claim(string run, bool isFirst)
     {

@@ -1,5 +1,4 @@
 using Approvals.Common.Json;
-using Approvals.Domain.Holds;
 using Approvals.Domain.Reporting;
 using Approvals.Domain.Starting;
 
@@ -9,15 +8,14 @@ namespace Approvals.Domain;
 public static class LiftRules
 {
     /// <summary>True if the request waits only for this freeze, can still start afterward, and is not known to have finished.</summary>
-    /// <param name="approval">Without its <see cref="Approval.Group"/>, a superseded request counts as released.</param>
-    public static bool IsReleased(Approval approval, FreezeSet freezes, Guid freeze, DateTimeOffset now)
+    public static bool IsReleased(Approval approval, StartFacts facts, Guid freeze, DateTimeOffset now)
     {
-        if (!freezes.ReleasesOnLift(freeze, approval, now))
+        if (!facts.Freezes.ReleasesOnLift(freeze, facts.ApplyTo(approval), now))
             return false;
         if (approval is Approval.Decided decided && HasFinished(decided))
             return false;
-        var run = (approval as Approval.Decided)?.CollectedBy;
-        return StartRules.JudgeForRun(approval, freezes.Without(freeze), now, run) is not StartVerdict.Stop;
+        var afterLift = facts.Under(facts.Freezes.Without(freeze));
+        return StartRules.JudgeForRun(approval, afterLift, now, facts.CollectedBy) is not StartVerdict.Stop;
     }
 
     /// <summary>True if a policy or an allowance has approved the request, or will approve it when its hold ends.</summary>

@@ -36,6 +36,23 @@ public sealed partial class HouseRuleTests
         Offenders(Source.Projects.Where(project => project is not ("Approvals.Domain" or "Approvals.Application" or "Approvals.Actors")), @"\bDecider\.Decide\b")
             .ShouldBeEmpty("an endpoint or a page asks the gateway");
 
+    /// <summary>Before you add a file, check that it has read the freezes, the group, the claim and the restore.</summary>
+    [Fact]
+    public void Facts_for_a_start_are_created_only_where_all_of_them_were_read() =>
+        Offenders(Source.Projects, @"\bnew StartFacts\(|\bStartFacts\.LoadedWith\b").Select(Path.GetFileName).ShouldBe(
+            ["StartFacts.cs", "EntityCommit.cs", "StartCheck.cs", "DeliverySender.cs", "DeploymentAnswers.cs", "ReadyRequests.cs"],
+            ignoreOrder: true);
+
+    /// <summary>Before you add a file, check that no action starts because of its answer.</summary>
+    [Fact]
+    public void Facts_for_a_start_are_assumed_only_for_lists_previews_and_trials() =>
+        Offenders(Source.Projects, @"\bStartFacts\.AssumedFor\b").Select(Path.GetFileName).ShouldBe(
+            [
+                "AvailableActions.cs", "CommandSchemaGuard.cs", "DeploymentAnswers.cs", "ReadyRequests.cs", "StartGroups.cs",
+                "WebhookBody.cs",
+            ],
+            ignoreOrder: true);
+
     [Fact]
     public void Pure_projects_use_no_clock_no_random_numbers_and_no_tasks() =>
         Offenders(["Approvals.Common", "Approvals.Domain", "Approvals.Facts"], @"\bUtcNow\b|\bNewGuid\b|\bCreateVersion7\b|\bRandom(NumberGenerator)?\b|\bStopwatch\b|\bEnvironment\.|\basync\b|\bTask\b")

@@ -2,6 +2,7 @@ using Approvals.Application.Journal;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Holds;
+using Approvals.Domain.Starting;
 
 namespace Approvals.Testing;
 
@@ -29,8 +30,10 @@ public static class CommandSteps
     }
 
     /// <summary>Other entries do not depend on the freezes, so that they can be appended to any database.</summary>
-    private static FreezeSet? FreezesFor(ApprovalCommand command) =>
-        command is ApprovalCommand.Start or ApprovalCommand.Redeem ? FreezeSet.None : null;
+    private static DecisionResult Decide(Guid id, Approval? state, ApprovalCommand command, DateTimeOffset now) =>
+        command is ApprovalCommand.Start or ApprovalCommand.Redeem
+            ? Decider.Decide(id, state, StartFacts.LoadedWith(state, FreezeSet.None), command, now, evidence: Presence.IfDue(state, now))
+            : Decider.Decide(id, state, command, now, evidence: Presence.IfDue(state, now));
 
     private static JournalEntry Entry(Guid id, Approval? before, DateTimeOffset now, params ApprovalCommand[] commands)
     {
@@ -38,7 +41,7 @@ public static class CommandSteps
         var state = before;
         foreach (var command in commands)
         {
-            var result = Decider.Decide(id, state, command, now, evidence: Presence.IfDue(state, now), freezes: FreezesFor(command));
+            var result = Decide(id, state, command, now);
             if (result.Refusal is { } refusal)
                 throw new InvalidOperationException($"{command.GetType().Name} was refused: {refusal}");
             results.Add(result);

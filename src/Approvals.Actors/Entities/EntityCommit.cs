@@ -4,6 +4,7 @@ using Approvals.Domain;
 using Approvals.Domain.Holds;
 using Approvals.Domain.OutOfOffice;
 using Approvals.Domain.Silence;
+using Approvals.Domain.Starting;
 using Decider = Approvals.Domain.Decider;
 
 namespace Approvals.Actors.Entities;
@@ -37,7 +38,10 @@ internal sealed class EntityCommit
         for (var i = 0; i < requests.Count; i++)
         {
             var request = requests[i] = requests[i].WithLateness(now, working);
-            var result = Decider.Decide(id, working, request.Command, now, request.CommandId, evidence, freezes);
+            // The recovery has loaded the claim and the restore. For these commands, EvidenceRead has also loaded the group.
+            var result = OrderRules.NeedsFacts(request.Command)
+                ? Decider.Decide(id, working, StartFacts.LoadedWith(working, freezes), request.Command, now, request.CommandId, evidence)
+                : Decider.Decide(id, working, request.Command, now, request.CommandId, evidence, freezes);
             if (services.OutOfOffice() is { IsEmpty: false } away)
                 result = OutOfOfficeDelegation.Delegate(id, result, now, person => away.DelegateOf(person, now), away.PersonOf);
             working = result.After;

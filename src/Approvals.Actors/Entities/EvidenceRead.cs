@@ -16,7 +16,7 @@ internal sealed class EvidenceRead
             return false;
         return state.Ready is not null
             || NeedsSilence(state, services, now)
-            || (GroupKey.MayApplyTo(state) && requests.Exists(request => OrderRules.NeedsGroup(request.Command)));
+            || (GroupKey.MayApplyTo(state) && requests.Exists(request => OrderRules.NeedsFacts(request.Command)));
     }
 
     /// <param name="entity">Receives <see cref="Answered"/>.</param>

@@ -3,6 +3,7 @@ using Approvals.Application.Gateway;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Participants;
+using Approvals.Domain.Starting;
 
 namespace Approvals.Application.Commands;
 
@@ -29,7 +30,8 @@ public sealed class CommandSchemaGuard(IApprovalReader reader, IOlderVersions ol
         }
 
         // A refused result can still free its concurrency group.
-        if (Decider.Decide(id, approval, command, approval?.UpdatedAt ?? default) is { Refusal: { } refusal, Group: null })
+        var trial = Decider.Decide(id, approval, StartFacts.AssumedFor(approval), command, approval?.UpdatedAt ?? default);
+        if (trial is { Refusal: { } refusal, Group: null })
             return new CommandResult(approval, refusal, Changed: false);
         await older.RequireAsync([requirement], cancellationToken);
         return null;

@@ -65,6 +65,9 @@ public sealed record LeasedDelivery
     /// <summary>The state at the time of the lease. Null for an announcement, whose <see cref="Note"/> names its change.</summary>
     public required Approval? Approval { get; init; }
 
+    /// <summary>The run that had claimed the approval at the time of the lease; null if there was none.</summary>
+    public string? CollectedBy { get; init; }
+
     /// <summary>How many attempts there were before an operator last asked to send it again; 0 if nobody asked.</summary>
     public int AttemptsBefore { get; init; }
 

@@ -140,8 +140,8 @@ internal sealed class DeliverySender : ReceiveActor
             log.Warning("Sending delivery {0} for approval {1} via {2} without details because the full message crashed a node", first.Id, first.ApprovalId, channel.Name);
         var result = await TryAsync(async cancellationToken =>
         {
-            message = await WithFreezesAsync(message, cancellationToken);
-            if (!channel.IsForPeople && WaitsForFreeze(message))
+            message = await WithFactsAsync(message, first, cancellationToken);
+            if (WaitsForFreeze(message))
                 return SendResult.Frozen;
             if (channel.IsForPeople)
                 message = WithoutLinks(message, await services.Members.FindUnreadableAsync(deliveries, cancellationToken));
@@ -170,11 +170,12 @@ internal sealed class DeliverySender : ReceiveActor
     }
 
     private static bool WaitsForFreeze(OutgoingMessage message) =>
-        message.Approval is Approval.Decided { IsUnused: true, Freezes: { } freezes } approval
-        && StartRules.Judge(approval, freezes, message.Now) is StartVerdict.Wait;
+        message is { Approval: Approval.Decided { IsUnused: true } approval, StartFacts: { } facts }
+        && StartRules.Judge(approval, facts, message.Now) is StartVerdict.Wait;
 
     /// <summary>A program acts on an approval, so its message needs the stored freezes and group. The cache is enough for text.</summary>
-    private async Task<OutgoingMessage> WithFreezesAsync(OutgoingMessage message, CancellationToken cancellationToken)
+    private async Task<OutgoingMessage> WithFactsAsync(
+        OutgoingMessage message, LeasedDelivery delivery, CancellationToken cancellationToken)
     {
         if (services.Freezes is not { } cache)
             return message;
@@ -182,9 +183,11 @@ internal sealed class DeliverySender : ReceiveActor
         var startsAction = !channel.IsForPeople && message.Approval is Approval.Decided { Decision.Outcome: Outcome.Approved };
         var freezes = startsAction ? await cache.ReadAsync(cancellationToken) : cache.Current;
         var group = startsAction && services.Groups is { } groups ? await groups.FindAsync(message.Approval, cancellationToken) : null;
+        var restoredAt = (delivery.Approval as Approval.Decided)?.RestoredAt;
         return message with
         {
             Approval = message.Approval.Under(freezes) with { Group = group },
+            StartFacts = startsAction ? new StartFacts(freezes, group, delivery.CollectedBy, restoredAt) : null,
             Now = services.Clock.Now,
             Digest = [.. message.Digest.Select(item => item with { Approval = item.Approval.Under(freezes) })],
         };

@@ -74,13 +74,17 @@ public sealed class DeploymentAnswers(
         return null;
     }
 
-    /// <summary>Refuses an approval that a freeze covers.</summary>
-    public async Task<Refusal?> CheckFreezesAsync(Approval.Decided approval, CancellationToken cancellationToken) =>
-        (await JudgeAsync(approval, cancellationToken) as StartVerdict.Wait)?.Refusal;
+    /// <summary>Refuses an approval that a freeze covers. This allows nothing, because each answer to GitHub is judged again.</summary>
+    public async Task<Refusal?> CheckFreezesAsync(Approval.Decided approval, CancellationToken cancellationToken)
+    {
+        var facts = StartFacts.AssumedFor(approval.Under(await freezes.ReadAsync(cancellationToken)));
+        return (StartRules.Judge(approval, facts, clock.RequireNow()) as StartVerdict.Wait)?.Refusal;
+    }
 
     /// <summary>Says whether a deployment may start now, by the freezes in the database.</summary>
+    /// <param name="approval">A result of <see cref="ReadAgainAsync"/>.</param>
     private async Task<StartVerdict> JudgeAsync(Approval.Decided approval, CancellationToken cancellationToken) =>
-        StartRules.Judge(approval, await freezes.ReadAsync(cancellationToken), clock.RequireNow());
+        StartRules.Judge(approval, StartFacts.LoadedWith(approval, await freezes.ReadAsync(cancellationToken)), clock.RequireNow());
 
     /// <summary>The approval may have been revoked during the calls to GitHub that came before.</summary>
     private async Task<Approval.Decided> ReadAgainAsync(Approval.Decided approval, CancellationToken cancellationToken) =>

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Approvals.Domain;
-using Approvals.Domain.Holds;
 using Approvals.Domain.Preferences;
+using Approvals.Domain.Starting;
 using CloudNative.CloudEvents;
 using CloudNative.CloudEvents.SystemTextJson;
 
@@ -32,8 +32,9 @@ public static class WebhookBody
         if (message.Event != NotificationKind.Decided)
             return ApprovalView.Of(message.Approval, message.Now);
 
-        // Only a preview or a sample has no freezes. The sender reads them for every delivery.
-        var view = ApprovalView.ForProgram(message.Approval, message.Approval.Freezes ?? FreezeSet.None, message.Now);
+        // The sender reads the facts for every approval. Only a preview, a sample or another outcome has none.
+        var facts = message.StartFacts ?? StartFacts.AssumedFor(message.Approval);
+        var view = ApprovalView.ForProgram(message.Approval, facts, message.Now);
         return view.EffectiveStatus is EffectiveStatus.Expired or EffectiveStatus.Revoked
             ? view with { Status = ApprovalStatus.Cancelled, Decision = view.Decision! with { Outcome = Outcome.Cancelled } }
             : view;

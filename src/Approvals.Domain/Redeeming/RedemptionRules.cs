@@ -7,26 +7,26 @@ namespace Approvals.Domain.Redeeming;
 /// <summary>The rules for exchanging an approval for a token.</summary>
 internal static class RedemptionRules
 {
-    public static GuardResult Redeem(DecisionContext context, ApprovalCommand.Redeem command) =>
+    public static GuardResult Redeem(DecisionContext context, ApprovalCommand.Redeem command, StartFacts facts) =>
         Guard.MustBeVisible(context, command.Caller)
         ?? OnlyRequester(context, command)
         ?? Guard.MustHaveRole(command.Caller, Roles.Requester)
         ?? UnderPolicy(context, command)
         ?? KeyReused(context, command)
         ?? Guard.MustMatchVersion(context, command)
-        ?? MayStart(context)
+        ?? MayStart(context, facts)
         ?? NotInLastSecond(context)
         ?? SameContext(context.Approval!, command)
         ?? CauseAllowed((Approval.Decided)context.Approval!, command)
         ?? NoVoteAfterReset(context.Approval!, command)
         ?? RedeemedBefore(context, command)
-        ?? Record(context, command);
+        ?? Record(context, command, facts);
 
     /// <summary>A token lets the action run, so older requests of the group must not start afterward.</summary>
-    private static GuardResult Record(DecisionContext context, ApprovalCommand.Redeem command)
+    private static GuardResult Record(DecisionContext context, ApprovalCommand.Redeem command, StartFacts facts)
     {
         var approval = (Approval.Decided)context.Approval!;
-        OrderRules.RecordStart(context, approval.CollectedBy ?? approval.Id.ToString(), holds: false);
+        OrderRules.RecordStart(context, facts, facts.CollectedBy ?? approval.Id.ToString(), holds: false);
         return context.Accept(command, command.Caller, new ApprovalEvent.Redeemed(RedemptionOf(approval, command, context.Now)));
     }
 
@@ -45,10 +45,10 @@ internal static class RedemptionRules
     private static GuardResult? KeyReused(DecisionContext context, ApprovalCommand.Redeem command) =>
         Guard.Replay(context, command) is { Refusal: not null } refused ? refused : null;
 
-    private static GuardResult? MayStart(DecisionContext context)
+    private static GuardResult? MayStart(DecisionContext context, StartFacts facts)
     {
-        var run = (context.Approval as Approval.Decided)?.CollectedBy;
-        var verdict = StartRules.JudgeForRun(context.Approval!, context.RequireFreezes(), context.Now, run);
+        context.ConsultFreezes();
+        var verdict = StartRules.JudgeForRun(context.Approval!, facts, context.Now, facts.CollectedBy);
         return verdict.Refusal is { } refusal ? GuardResult.Refused(refusal.WithRevocationAsExpiry()) : null;
     }
 

@@ -6,18 +6,18 @@ namespace Approvals.Domain.Starting;
 /// <summary>The rules that change a <see cref="StartGroup"/>. <see cref="StartRules"/> says who may start.</summary>
 public static class OrderRules
 {
-    /// <summary>True if the command can only be decided with a current <see cref="Approval.Group"/>.</summary>
-    public static bool NeedsGroup(ApprovalCommand command) =>
+    /// <summary>True if the command must be decided with current <see cref="StartFacts"/>.</summary>
+    public static bool NeedsFacts(ApprovalCommand command) =>
         command is ApprovalCommand.Start or ApprovalCommand.Redeem or ApprovalCommand.ReportResult or ApprovalCommand.ReleaseRun;
 
     /// <summary>Records a start, so that no older request of the group starts afterward.</summary>
     /// <param name="holds">True if newer runs must wait for a result.</param>
-    internal static void RecordStart(DecisionContext context, string run, bool holds)
+    internal static void RecordStart(DecisionContext context, StartFacts facts, string run, bool holds)
     {
         var approval = (Approval.Decided)context.Approval!;
         if (!GroupKey.MayApplyTo(approval))
             return;
-        var group = approval.Group ?? throw new InvalidOperationException("This command cannot be decided without the request's group.");
+        var group = facts.Group ?? throw new InvalidOperationException("This command cannot be decided without the request's group.");
         group = group.WithStart(GroupStart.Of(approval, run));
         if (holds)
             group = group.WithHold(new RunInProgress(approval.Id, run, context.Now, HadResult: approval.Result is not null));
@@ -31,39 +31,38 @@ public static class OrderRules
             context.ChangeGroup(group.WithoutHoldOf(approval.Id));
     }
 
-    internal static GuardResult Release(DecisionContext context, ApprovalCommand.ReleaseRun command) =>
+    internal static GuardResult Release(DecisionContext context, ApprovalCommand.ReleaseRun command, StartFacts facts) =>
         Guard.MustBeVisible(context, command.Caller)
         ?? Guard.Replay(context, command)
         ?? MustBeInvolved(context, command)
         ?? Guard.MustMatchVersion(context, command)
-        ?? MustBeUsable(context, command)
-        ?? ReleaseNow(context, command);
+        ?? MustBeUsable(context, command, facts)
+        ?? ReleaseNow(context, command, facts);
 
     private static GuardResult? MustBeInvolved(DecisionContext context, ApprovalCommand.ReleaseRun command) =>
         RevocationRules.MustBeInvolved(context, command.Caller, "Only someone who can revoke this approval can release its group.");
 
     /// <summary>Only an approval that could start otherwise gives a reason to end another run's hold.</summary>
-    private static GuardResult? MustBeUsable(DecisionContext context, ApprovalCommand.ReleaseRun command)
+    private static GuardResult? MustBeUsable(DecisionContext context, ApprovalCommand.ReleaseRun command, StartFacts facts)
     {
         // A hold outlasts an expiry or a revocation, so a run's own approval need not be valid.
         var isOwnRun = command.Running == context.Approval!.Id;
         if (isOwnRun && context.Approval is Approval.Decided { Erased: false, Decision.Outcome: Outcome.Approved })
             return null;
-        var verdict = StartRules.Judge(context.Approval!, FreezeSet.None, context.Now);
+        var verdict = StartRules.Judge(context.Approval!, facts.Under(FreezeSet.None), context.Now);
         return verdict.Refusal is { } refusal ? GuardResult.Refused(refusal.WithRevocationAsExpiry()) : null;
     }
 
     /// <summary>If the named run has already ended, nothing changes, even if another run holds the group now.</summary>
-    private static GuardResult ReleaseNow(DecisionContext context, ApprovalCommand.ReleaseRun command)
+    private static GuardResult ReleaseNow(DecisionContext context, ApprovalCommand.ReleaseRun command, StartFacts facts)
     {
-        var approval = (Approval.Decided)context.Approval!;
-        var named = approval.Group?.Running.FirstOrDefault(running => running.Id == command.Running);
+        var named = facts.Group?.Running.FirstOrDefault(running => running.Id == command.Running);
         if (named is null)
             return GuardResult.Done;
         // An approval never waits for another request of its own run.
-        if (named.Id != approval.Id && named.Run == approval.CollectedBy)
+        if (named.Id != context.Approval!.Id && named.Run == facts.CollectedBy)
             return GuardResult.Done;
-        context.ChangeGroup(approval.Group!.WithoutHoldsOf(named.Run));
+        context.ChangeGroup(facts.Group!.WithoutHoldsOf(named.Run));
         return context.Accept(command, command.Caller, new ApprovalEvent.RunReleased(command.Running, command.Reason));
     }
 }

@@ -17,54 +17,58 @@ public static class StartRules
     /// used approval, because the question may be about the run that has used it.
     /// </summary>
     /// <param name="now">The database's time.</param>
-    public static StartVerdict Judge(Approval approval, FreezeSet freezes, DateTimeOffset now) =>
-        Judge(approval, freezes, now, approval is Approval.Decided ? approval.SupersededBy() : null);
+    public static StartVerdict Judge(Approval approval, StartFacts facts, DateTimeOffset now)
+    {
+        approval = facts.ApplyTo(approval);
+        return Judge(approval, facts.Freezes, now, approval is Approval.Decided ? approval.SupersededBy() : null);
+    }
 
     /// <summary>The answer for a start or a collection by one run. A caller who can never start does not wait.</summary>
-    public static StartVerdict Judge(Approval approval, FreezeSet freezes, DateTimeOffset now, ApprovalCommand.Start command)
+    public static StartVerdict Judge(Approval approval, StartFacts facts, DateTimeOffset now, ApprovalCommand.Start command)
     {
-        var isTaken = approval is Approval.Decided { CollectedBy: { } owner } && owner != command.Run;
-        var verdict = isTaken ? Judge(approval, freezes, now) : JudgeForRun(approval, freezes, now, command.Run);
+        var isTaken = facts.CollectedBy is { } owner && owner != command.Run;
+        var verdict = isTaken ? Judge(approval, facts, now) : JudgeForRun(approval, facts, now, command.Run);
         if (!approval.IsRequester(command.Caller))
             return new StartVerdict.Stop(verdict.Status, NotRequester);
         if (isTaken && verdict is not StartVerdict.Stop)
             return new StartVerdict.Stop(verdict.Status, Refusal.AlreadyCollected);
 
-        if (verdict is StartVerdict.Go && !command.IsCollection && approval.Group?.RunningBeside(command.Run) is { } running)
+        if (verdict is StartVerdict.Go && !command.IsCollection && facts.Group?.RunningBeside(command.Run) is { } running)
             return new StartVerdict.Wait(Refusal.InProgress(approval.Id, running.Id));
         return verdict;
     }
 
     /// <summary>True if the request has not started, and can start now or after a wait.</summary>
-    /// <param name="approval">A state with its <see cref="Approval.Group"/>.</param>
-    public static bool CanStillStart(Approval approval, DateTimeOffset now) =>
+    public static bool CanStillStart(Approval approval, StartFacts facts, DateTimeOffset now) =>
         approval is Approval.Pending or Approval.Decided { IsUnused: true }
-        && JudgeForRun(approval, FreezeSet.None, now, run: null) is not StartVerdict.Stop;
+        && JudgeForRun(approval, facts, now, run: null) is not StartVerdict.Stop;
 
     /// <summary>The answer for something new that a run does under the approval. A newer start by another run stops it.</summary>
     /// <param name="run">Null if the run is unknown.</param>
-    internal static StartVerdict JudgeForRun(Approval approval, FreezeSet freezes, DateTimeOffset now, string? run) =>
-        Judge(approval, freezes, now, approval.Group?.SuccessorOf(approval, run));
+    internal static StartVerdict JudgeForRun(Approval approval, StartFacts facts, DateTimeOffset now, string? run) =>
+        Judge(facts.ApplyTo(approval), facts.Freezes, now, facts.Group?.SuccessorOf(approval, run));
 
-    internal static GuardResult Start(DecisionContext context, ApprovalCommand.Start command)
+    internal static GuardResult Start(DecisionContext context, ApprovalCommand.Start command, StartFacts facts)
     {
         if (Guard.MustBeVisible(context, command.Caller) is { } hidden)
             return hidden;
-        var verdict = Judge(context.Approval!, context.RequireFreezes(), context.Now, command);
+        context.ConsultFreezes();
+        var verdict = Judge(context.Approval!, facts, context.Now, command);
         if (verdict.Refusal is { } refusal)
             return GuardResult.Refused(refusal);
 
         var approval = (Approval.Decided)context.Approval!;
         context.CommitBefore(approval.ValidUntil);
         // The action of an administration request is its change, which the administration log records.
-        var isFirst = approval.CollectedBy is null && approval.Request.Administration is null;
+        var isFirst = facts.CollectedBy is null && approval.Request.Administration is null;
         if (isFirst)
             context.Accept(command, command.Caller, new ApprovalEvent.Started(command.ReportsResult));
         context.Claim(command.Run, isFirst);
-        OrderRules.RecordStart(context, command.Run, holds: command.ReportsResult);
+        OrderRules.RecordStart(context, facts, command.Run, holds: command.ReportsResult);
         return GuardResult.Done;
     }
 
+    /// <param name="approval">A state to which the facts were applied.</param>
     /// <param name="successor">The newer request that has started; null if there is none.</param>
     private static StartVerdict Judge(Approval approval, FreezeSet freezes, DateTimeOffset now, Guid? successor)
     {

@@ -22,6 +22,7 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
           n.fallbacks, n.created_at, clock_timestamp() AS now, n.schedule_from, r.request, r.state, r.comments, r.remarks,
           (SELECT d.address FROM disabled_destinations d WHERE d.channel = n.channel AND d.destination = n.destination) AS disabled_address,
           {CollectedDecisions.TimeSql} AS collected_at, {RestoreSql.AfterApproval} AS restored_at,
+          {CollectedDecisions.RunSql} AS collected_by,
           {new CrashStatements(database.Dialect).Columns}
         """;
 
@@ -163,6 +164,7 @@ internal abstract class DeliveryQueue(SqlDatabase database, QueueStarts starts) 
                 DatabaseTime = row.Time("now"),
                 LeasedUntil = row.Time("lease_until"),
                 Approval = approval is null ? null : WithStoredFacts(approval, row),
+                CollectedBy = row.TextOrNull("collected_by"),
                 AttemptsBefore = row.GetInt32("schedule_from"),
                 DisabledAddress = row.TextOrNull("disabled_address"),
                 Evidence = CrashStatements.Read(row),

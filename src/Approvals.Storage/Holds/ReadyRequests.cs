@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Approvals.Application.Holds;
 using Approvals.Domain;
+using Approvals.Domain.Starting;
 using Approvals.Domain.Timers;
 using Approvals.Storage.Keys;
 using Approvals.Storage.Starting;
@@ -63,17 +64,18 @@ internal sealed class ReadyRequests(SqlDatabase database) : IReadyRequests
             {
                 if (request is Approval.Decided approved && HasBypassed(approved, freeze, start))
                     hotfixes.Add(request);
-                if (request is not null && IsListed(request))
+                if (request is not null && IsListed(request, StartFacts.AssumedFor(request.Under(freezes))))
                     list.Add(request);
             }
         }
 
         // The groups can only be read when the connection is free again.
         var withGroups = await StartGroups.AttachAsync(connection, database.Dialect, list.Candidates, cancellationToken);
-        var released = withGroups.Where(IsListed).ToList();
+        var released = withGroups.Where(request => IsListed(request, StartFacts.LoadedWith(request, freezes))).ToList();
         return new LiftedRequests(list.Choose(released), released.Count + list.Omitted, hotfixes);
 
-        bool IsListed(Approval request) => LiftRules.IsReleased(request, freezes, freeze, now) && (filter is null || filter(request));
+        bool IsListed(Approval request, StartFacts facts) =>
+            LiftRules.IsReleased(request, facts, freeze, now) && (filter is null || filter(request));
     }
 
     /// <summary>

@@ -41,7 +41,7 @@ internal sealed class StartGroups(SqlDatabase database) : IStartGroups
             if (StateRow.TryRestore(row.GetGuid(0), row.GetString(1), row.GetString(2), null, row.TextOrNull(3)) is not { } stored)
                 return null;
             var earlier = RestoreSql.WithRestore(CollectedDecisions.WithTime(stored, row, 4), row, 5) with { Group = group };
-            return StartRules.CanStillStart(earlier, row.Time(6)) ? earlier : null;
+            return StartRules.CanStillStart(earlier, StartFacts.AssumedFor(earlier), row.Time(6)) ? earlier : null;
         }
     }
 

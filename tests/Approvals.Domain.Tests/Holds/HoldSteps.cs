@@ -33,5 +33,5 @@ internal static class HoldSteps
     };
 
     public static ApprovalView CurrentView(this Scenario scenario) =>
-        ApprovalView.ForProgram(scenario.Approval!, scenario.Freezes, scenario.Now);
+        ApprovalView.ForProgram(scenario.Approval!, scenario.Facts, scenario.Now);
 }

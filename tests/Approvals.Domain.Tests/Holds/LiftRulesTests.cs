@@ -36,5 +36,5 @@ public sealed class LiftRulesTests
         LiftRules.IsAutomatic(ReadyBy(cause).Approval!).ShouldBe(expected);
 
     private static bool IsReleased(Scenario scenario) =>
-        LiftRules.IsReleased(scenario.Approval!, scenario.Freezes, Incident.Id, scenario.Now);
+        LiftRules.IsReleased(scenario.Approval!, scenario.Facts, Incident.Id, scenario.Now);
 }

@@ -1,6 +1,7 @@
 using Approvals.Domain.Holds;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Starting;
 
 namespace Approvals.Domain.Tests.Redeeming;
 
@@ -29,8 +30,9 @@ public sealed class RedemptionGuardTests
     public void Restore_prevents_the_redemption_and_is_the_cause_only_if_the_approval_was_still_valid(int minutes, bool isCause)
     {
         var restored = Given(Requested(Deploy), Approved(Ann)).Decision() with { RestoredAt = Start.AddMinutes(minutes) };
+        var facts = StartFacts.LoadedWith(restored, FreezeSet.None);
 
-        Decider.Decide(Id, restored, Redeem, Start, freezes: FreezeSet.None).Refusal!.Code.ShouldBe(RefusalCode.Expired);
+        Decider.Decide(Id, restored, facts, Redeem, Start).Refusal!.Code.ShouldBe(RefusalCode.Expired);
         restored.IsExpiredByRestore.ShouldBe(isCause);
     }
 }

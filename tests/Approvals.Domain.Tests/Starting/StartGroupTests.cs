@@ -70,11 +70,13 @@ public sealed class StartGroupTests
         var started = (Approval.Decided)Asked with { CollectedBy = "own", Group = Empty with { Running = [EarlierGate, OwnHold] } };
         var expired = started with { Request = started.Request with { ValidForMs = 1 } };
         var release = new ApprovalCommand.ReleaseRun(Rita, Asked.Id, "The runner is gone.");
+        var facts = StartFacts.LoadedWith(expired, FreezeSet.None);
 
-        Decider.Decide(Asked.Id, expired, release, Start.AddHours(1)).Group.ShouldNotBeNull().Running.ShouldBeEmpty();
-        Decider.Decide(Asked.Id, expired, release with { Running = Other }, Start.AddHours(1)).Refusal!.Code.ShouldBe(RefusalCode.Expired);
+        Decider.Decide(Asked.Id, expired, facts, release, Start.AddHours(1)).Group.ShouldNotBeNull().Running.ShouldBeEmpty();
+        Decider.Decide(Asked.Id, expired, facts, release with { Running = Other }, Start.AddHours(1))
+            .Refusal!.Code.ShouldBe(RefusalCode.Expired);
     }
 
     private static StartGroup After(ApprovalCommand command, StartGroup group) =>
-        Decider.Decide(Asked.Id, Asked with { Group = group }, command, Start, Guid.Empty, null, FreezeSet.None).Group.ShouldNotBeNull();
+        Decider.Decide(Asked.Id, Asked, new StartFacts(FreezeSet.None, group, null, null), command, Start).Group.ShouldNotBeNull();
 }

@@ -1,4 +1,6 @@
+using Approvals.Domain.Holds;
 using Approvals.Domain.Notifications;
+using Approvals.Domain.Starting;
 using static Approvals.Domain.Tests.Holds.HoldSteps;
 
 namespace Approvals.Domain.Tests.Starting;
@@ -36,9 +38,10 @@ public sealed class StartTests
     public void Stored_collection_without_an_event_keeps_the_approval_for_its_run()
     {
         var collected = Given(Requested(), Approved(Ann)).Decision() with { CollectedBy = "first", CollectedAt = Start };
+        var facts = StartFacts.LoadedWith(collected, FreezeSet.None);
 
-        var repeat = Decider.Decide(Id, collected, First, Start, freezes: FreezeSet.None);
-        var other = Decider.Decide(Id, collected, Second, Start, freezes: FreezeSet.None);
+        var repeat = Decider.Decide(Id, collected, facts, First, Start);
+        var other = Decider.Decide(Id, collected, facts, Second, Start);
 
         (repeat.Refusal, repeat.Events.Count, repeat.Start!.IsFirst).ShouldBe((null, 0, false));
         other.Refusal!.Code.ShouldBe(RefusalCode.AlreadyCollected);
@@ -54,10 +57,6 @@ public sealed class StartTests
         Given(Requested(), Approved(Ann), Done(Erase(Operator))).When(First).ThenRefused(RefusalCode.Erased);
         Given(Requested(), Approved(Ann)).When(First with { Caller = Operator }).ThenRefused(RefusalCode.Forbidden);
     }
-
-    [Fact]
-    public void Start_cannot_be_decided_without_the_freezes() =>
-        Should.Throw<InvalidOperationException>(() => Decider.Decide(Id, Given(Requested(), Approved(Ann)).Approval, First, Start));
 
     [Fact]
     public void Rejection_because_of_a_hold_has_a_reason_code()

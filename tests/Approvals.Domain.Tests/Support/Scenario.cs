@@ -1,5 +1,6 @@
 using Approvals.Domain.Holds;
 using Approvals.Domain.Silence;
+using Approvals.Domain.Starting;
 using Approvals.Testing;
 
 namespace Approvals.Domain.Tests.Support;
@@ -22,6 +23,8 @@ internal sealed class Scenario
 
     public FreezeSet Freezes { get; set; } = FreezeSet.None;
 
+    public StartFacts Facts => StartFacts.LoadedWith(Approval, Freezes);
+
     public static Scenario Given(params PastStep[] before)
     {
         var scenario = new Scenario();
@@ -33,7 +36,7 @@ internal sealed class Scenario
     public Scenario When(ApprovalCommand command, Guid commandId = default)
     {
         var before = Approval;
-        Last = Decider.Decide(Some.Id, before, command, Now, commandId, Evidence ?? Presence.IfDue(before, Now), Freezes);
+        Last = Decider.Decide(Some.Id, before, Facts, command, Now, commandId, Evidence ?? Presence.IfDue(before, Now));
         ApprovalText.Of(Last.After).ShouldBe(ApprovalText.Of(Last.Events.Aggregate(before, Evolver.Evolve)), "the state after is the state before and the events");
         Approval = Last.After;
         journal.AddRange(Last.Events);

@@ -1,5 +1,6 @@
 using Approvals.Application.Journal;
 using Approvals.Domain;
+using Approvals.Domain.Starting;
 
 namespace Approvals.Storage.Tests.Contract;
 
@@ -10,7 +11,7 @@ public abstract class CommandContract : JournalContract
     {
         var loaded = await Journal.LoadAsync([id], default);
         var before = loaded.Approvals.GetValueOrDefault(id);
-        var result = Decider.Decide(id, before, command, loaded.DatabaseTime, freezes: loaded.Freezes);
+        var result = Decider.Decide(id, before, StartFacts.LoadedWith(before, loaded.Freezes), command, loaded.DatabaseTime);
         return JournalEntryFactory.Create(id, before, [result], createKey: null);
     }
 

@@ -9,6 +9,7 @@ using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Reporting;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Starting;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -99,7 +100,7 @@ public abstract class EventContract : CommandContract
         {
             var loaded = await Journal.LoadAsync([id], default);
             var before = loaded.Approvals.GetValueOrDefault(id);
-            var result = Decider.Decide(id, before, command, loaded.DatabaseTime, freezes: loaded.Freezes);
+            var result = Decider.Decide(id, before, StartFacts.LoadedWith(before, loaded.Freezes), command, loaded.DatabaseTime);
             var entry = JournalEntryFactory.Create(id, before, [result], createKey: null);
             types.AddRange(entry.Rows.Select(row => row.Type));
             (await AppendAsync(entry)).ShouldBeTrue(command.ToString());

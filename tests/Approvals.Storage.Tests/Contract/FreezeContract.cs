@@ -192,7 +192,7 @@ public abstract class FreezeContract : CommandContract
         var stale = await DecideAsync(id, StartOf("first"));
         var freeze = await Store.FreezeAllAsync();
         var read = await Services.GetRequiredService<IApprovalReader>().FindAsync(id, default);
-        StartRules.Judge(read!, read!.Freezes!, await NowAsync()).ShouldBeOfType<StartVerdict.Wait>();
+        StartRules.Judge(read!, StartFacts.LoadedWith(read, read!.Freezes!), await NowAsync()).ShouldBeOfType<StartVerdict.Wait>();
         (await AppendAsync(stale)).ShouldBeFalse();
 
         await Store.LiftAsync(freeze);

@@ -50,7 +50,8 @@ internal static class ViewsAgree
         var isStartHeld = status is EffectiveStatus.Approved && !isErased && world.IsFrozen(request) && !world.IsSuperseded(request);
         var hasSuccessor = world.HasSuccessor(request, request.Run);
         var isInOrder = !hasSuccessor && world.RunningBeside(request, request.Run) is null;
-        var verdict = StartRules.Judge(read, world.Snapshot, world.Now);
+        var facts = StartFacts.LoadedWith(read, world.Snapshot);
+        var verdict = StartRules.Judge(read, facts, world.Now);
         var requester = world.CallerOf(request.Submission.Requester);
         var started = world.Try(request, new ApprovalCommand.Start(requester, request.Run ?? "new"));
         var actions = AvailableActions.Of(read, Cast.Operator, world.Now);
@@ -61,7 +62,7 @@ internal static class ViewsAgree
         return
         [
             ("status", ApprovalView.StatusOf(request.State) == Enum.Parse<ApprovalStatus>(recorded)),
-            ("a read by ID", ApprovalView.ForProgram(read, world.Snapshot, world.Now).EffectiveStatus == current),
+            ("a read by ID", ApprovalView.ForProgram(read, facts, world.Now).EffectiveStatus == current),
             ("a page", ApprovalView.Of(read, world.Now).EffectiveStatus == listed),
             ("a list", ApprovalView.InList(read, world.Now).EffectiveStatus == listed),
             ("the verdict go", verdict is StartVerdict.Go == (current is EffectiveStatus.Approved)),

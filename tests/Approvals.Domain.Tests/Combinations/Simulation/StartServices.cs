@@ -1,6 +1,7 @@
 using Approvals.Domain.Holds;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Reporting;
+using Approvals.Domain.Starting;
 
 namespace Approvals.Domain.Tests.Combinations.Simulation;
 
@@ -15,7 +16,7 @@ internal static class StartServices
         // An entity applies due timers first, and those may need evidence.
         world.Send(request, new ApprovalCommand.RunDueTimers());
         var state = WithFault(world, world.WithGroup(request.State)!, run);
-        var result = Decider.Decide(request.Id, state, command, world.Now, freezes: freezes);
+        var result = Decider.Decide(request.Id, state, StartFacts.LoadedWith(state, freezes), command, world.Now);
         if (result.Refusal is { } refusal)
             return refusal.Detail;
 

@@ -92,7 +92,8 @@ internal sealed class World(int seed, PolicyDocument policy)
     {
         var evidence = SilenceRule.IsDue(request.State, Now) ? Evidence() : null;
         var freezes = Fault == PlantedFault.DecisionIgnoresFreezes ? FreezeSet.None : Snapshot;
-        return Decider.Decide(request.Id, WithGroup(request.State), command, Now, evidence: evidence, freezes: freezes);
+        var state = WithGroup(request.State);
+        return Decider.Decide(request.Id, state, StartFacts.LoadedWith(state, freezes), command, Now, evidence: evidence);
     }
 
     /// <summary>Decides and commits a command, as an entity does.</summary>

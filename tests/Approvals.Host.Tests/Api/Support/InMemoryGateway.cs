@@ -4,6 +4,7 @@ using Approvals.Application.Idempotency;
 using Approvals.Application.Journal;
 using Approvals.Domain;
 using Approvals.Domain.Holds;
+using Approvals.Domain.Starting;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Api.Support;
@@ -64,7 +65,7 @@ internal sealed class InMemoryGateway : IApprovalGateway, IJournal
     private CommandResult Decide(Guid id, ApprovalCommand command)
     {
         var before = Store.Find(id);
-        var result = Decider.Decide(id, before, command, Now, freezes: FreezeSet.None);
+        var result = Decider.Decide(id, before, StartFacts.LoadedWith(before, FreezeSet.None), command, Now);
         if (result.Events.Count > 0)
             Store.Append(CommandSteps.WithFixedSalt(id, before, result, (command as ApprovalCommand.Create)?.Key)).Rejection.ShouldBeNull();
         return new CommandResult(Store.Find(id), result.Refusal, result.Refusal is null && result.Changed);
