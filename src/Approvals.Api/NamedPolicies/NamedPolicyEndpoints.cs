@@ -58,7 +58,7 @@ internal static class NamedPolicyEndpoints
         var caller = context.GetRequiredCaller();
         List<NamedPolicy> visible = [.. await policies.VisibleAsync(caller)];
         return JsonAnswer.Of(new PolicyList(caller.ReadsEverything
-            ? await responses.ComparableAsync(visible, context.RequestAborted)
+            ? await responses.WithWarningsAsync(visible, context.RequestAborted)
             : [.. visible.Select(policy => policy.ToDocument())]));
     }
 
@@ -87,10 +87,10 @@ internal static class NamedPolicyEndpoints
             return Problems.Of(refusal, null);
         var policy = result.Policy!;
         if (request.IsDryRun)
-            return JsonAnswer.Of((await responses.ComparableAsync([policy], request.Context.RequestAborted))[0]);
+            return JsonAnswer.Of(await responses.WithWarningsAsync(policy, request.Context.RequestAborted));
         log.LogInformation("{Operator} saved version {Version} of policy {Policy}", request.Caller.Name.Text, policy.Version, policy.Name);
         await allowances.EndOutdatedAsync(policy.Name, request.Caller, request.Context.RequestAborted);
-        var saved = await responses.SavedAsync(policy, request.Context.RequestAborted);
+        var saved = await responses.WithWarningsAsync(policy, request.Context.RequestAborted);
         request.Context.Response.Headers.ETag = EntityTags.Of(policy.Version);
         return JsonAnswer.Of(saved, result.IsNew ? StatusCodes.Status201Created : StatusCodes.Status200OK);
     }

@@ -35,6 +35,7 @@ internal static class PolicyBatchEndpoint
             await allowances.EndOutdatedAsync(edit.Name, caller, context.RequestAborted);
         }
 
-        return JsonAnswer.Of(new PolicyBatchView(await responses.ComparableAsync(result.Policies, context.RequestAborted), result.Unbound));
+        var documents = await responses.WithWarningsAsync(result.Policies, context.RequestAborted);
+        return JsonAnswer.Of(new PolicyBatchView(documents, result.Unbound));
     }
 }

@@ -1,26 +1,16 @@
-using Approvals.Application.Cluster;
 using Approvals.Application.NamedPolicies;
 using Approvals.Domain.NamedPolicies;
 
 namespace Approvals.Api.NamedPolicies;
 
 /// <summary>Adds <c>warnings</c> to the policies in a response.</summary>
-public sealed class PolicyResponses(PolicyWarningService warnings, IOlderVersions olderVersions)
+/// <remarks>The CLI of version 0.2.0 and earlier compares the list with a dry run, so both must have the same warnings.</remarks>
+public sealed class PolicyResponses(PolicyWarningService warnings)
 {
-    public async Task<PolicyDocument> SavedAsync(NamedPolicy policy, CancellationToken cancellationToken) =>
+    public async Task<PolicyDocument> WithWarningsAsync(NamedPolicy policy, CancellationToken cancellationToken) =>
         (await WithWarningsAsync([policy], cancellationToken))[0];
 
-    /// <summary>
-    /// For the list and for dry runs. The CLI of version 0.2.0 and earlier compares these two responses member by member, so both must have
-    /// the same warnings. While an older node is running, either response can come from that node, so both have none.
-    /// </summary>
-    public async Task<IReadOnlyList<PolicyDocument>> ComparableAsync(
-        IReadOnlyList<NamedPolicy> policies, CancellationToken cancellationToken) =>
-        await olderVersions.IsOneRunningAsync(NewFeature.PolicyWarnings, cancellationToken)
-            ? [.. policies.Select(policy => policy.ToDocument())]
-            : await WithWarningsAsync(policies, cancellationToken);
-
-    private async Task<IReadOnlyList<PolicyDocument>> WithWarningsAsync(
+    public async Task<IReadOnlyList<PolicyDocument>> WithWarningsAsync(
         IReadOnlyList<NamedPolicy> policies, CancellationToken cancellationToken)
     {
         var found = await warnings.FindAsync(policies, cancellationToken);

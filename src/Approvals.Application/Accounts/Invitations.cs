@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using Approvals.Application.Access;
 using Approvals.Application.AdminLog;
-using Approvals.Application.Cluster;
 using Approvals.Application.Keys;
 using Approvals.Application.Protection;
 using Approvals.Domain.Principals;
@@ -13,7 +12,7 @@ namespace Approvals.Application.Accounts;
 /// <param name="mailer">Null in a server command, which sends no email.</param>
 /// <param name="cache">Null in a server command, which serves no requests.</param>
 public sealed class Invitations(
-    IInvitationStore store, IOlderVersions olderVersions, IProtectedCalls calls, ILogger<Invitations> log, IAccountMailer? mailer = null,
+    IInvitationStore store, IProtectedCalls calls, ILogger<Invitations> log, IAccountMailer? mailer = null,
     AccessCache? cache = null)
 {
     public const string PathPrefix = "/invite/";
@@ -39,7 +38,6 @@ public sealed class Invitations(
     /// <summary>Invites a new user, or resets an existing local account. Nothing changes for the account until the link is used.</summary>
     /// <param name="isEmailed">True only if no operator will see the link.</param>
     /// <returns>Null if the name belongs to an SSO or SCIM user, or if another person has one of the logins.</returns>
-    /// <exception cref="OlderVersionException">A node is running that does not know local accounts or logins.</exception>
     public Task<IssuedInvitation?> IssueAsync(InvitationSpec spec, Caller caller, bool isEmailed, CancellationToken cancellationToken) =>
         calls.RunAsync(
             caller,
@@ -60,8 +58,6 @@ public sealed class Invitations(
         InvitationSpec spec, AdminCall call, bool isEmailed, CancellationToken cancellationToken)
     {
         var issuedBy = call.Actor;
-        await olderVersions.RequireAsync(RequiredSchema.OfInvitation(), cancellationToken);
-        await olderVersions.RequireAsync(RequiredSchema.OfLogins(spec.Logins), cancellationToken);
         var token = NewToken();
         var link = new NewLink(DigestOf(token), issuedBy, Lifetime, isEmailed);
         if (await store.AddAsync(link, spec, call, cancellationToken) is not { } invitation)
@@ -99,11 +95,9 @@ public sealed class Invitations(
             : null;
 
     /// <inheritdoc cref="IInvitationStore.AcceptAsync"/>
-    /// <exception cref="OlderVersionException">A node is running that does not know local accounts.</exception>
     public async Task<AcceptResult> AcceptAsync(
         string token, Principal name, string? displayName, StoredPassword password, CancellationToken cancellationToken)
     {
-        await olderVersions.RequireAsync(RequiredSchema.OfInvitation(), cancellationToken);
         if (IsEmailRequired && await store.FindAsync(DigestOf(token), cancellationToken) is { } link && IsBarred(link))
             return AcceptResult.InvalidLink;
         var result = await store.AcceptAsync(DigestOf(token), name, displayName, password, cancellationToken);

@@ -1,6 +1,5 @@
 using Approvals.Application.Access;
 using Approvals.Application.AdminLog;
-using Approvals.Application.Cluster;
 using Approvals.Application.People;
 using Approvals.Application.Protection;
 using Approvals.Domain.Principals;
@@ -10,7 +9,7 @@ namespace Approvals.Application.Accounts;
 
 /// <summary>Edits, unlocks and deactivates local accounts. Operators cannot lock themselves out, so one operator always remains.</summary>
 public sealed class LocalAccountService(
-    ILocalAccountStore store, ILoginStore loginStore, IMembershipReader members, IOlderVersions olderVersions, AccessCache cache,
+    ILocalAccountStore store, ILoginStore loginStore, IMembershipReader members, AccessCache cache,
     IProtectedCalls calls, ILogger<LocalAccountService> log)
 {
     private const string Gone = "The account no longer exists.";
@@ -52,7 +51,6 @@ public sealed class LocalAccountService(
             return error;
         if (await FindLoginErrorAsync(edit.Name, edit.Logins, cancellationToken) is { } taken)
             return taken;
-        await olderVersions.RequireAsync(RequiredSchema.OfLogins(edit.Logins), cancellationToken);
         if (!await calls.RunAsync(caller, edit, call => store.EditAsync(edit, version, call, cancellationToken), cancellationToken))
             return await FindLoginErrorAsync(edit.Name, edit.Logins, cancellationToken) ?? (version is null ? Gone : Outdated);
 

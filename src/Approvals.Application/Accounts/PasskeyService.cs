@@ -1,5 +1,4 @@
 using Approvals.Application.Access;
-using Approvals.Application.Cluster;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Application.Accounts;
@@ -8,11 +7,10 @@ namespace Approvals.Application.Accounts;
 /// Changes a user's own passkeys. An account has either passkeys or a password, so nothing can accept the password of a user who has a
 /// passkey. Each method takes the password ID of the user's session. Callers check the sign-in's age, the name and the new password first.
 /// </summary>
-public sealed class PasskeyService(IPasskeyStore store, IOlderVersions olderVersions, AccessCache cache, AccountMailQueue mail)
+public sealed class PasskeyService(IPasskeyStore store, AccessCache cache, AccountMailQueue mail)
 {
     private static readonly PasskeyResult Outdated = new("Your passkeys or password have changed. Reload the page and try again.");
 
-    /// <exception cref="OlderVersionException">A node is running that does not know passkeys.</exception>
     public async Task<PasskeyResult> AddAsync(Principal name, Guid passwordId, Passkey passkey, CancellationToken cancellationToken)
     {
         if (await FindAsync(name, passwordId, cancellationToken) is not { } account)
@@ -21,7 +19,6 @@ public sealed class PasskeyService(IPasskeyStore store, IOlderVersions olderVers
             return new($"You can have at most {Passkey.MaxPerAccount} passkeys. Remove one first.");
         if (await store.FindByPasskeyAsync(passkey.Id, cancellationToken) is not null)
             return new("This passkey has already been added.");
-        await olderVersions.RequireAsync(RequiredSchema.OfPasskey(), cancellationToken);
         Guid? newPasswordId = account.Passkeys.Count == 0 ? Guid.NewGuid() : null;
         // Closing the page must not prevent the email about a committed change.
         if (!await store.AddAsync(account, passkey, newPasswordId, CancellationToken.None))

@@ -30,7 +30,7 @@ public sealed class AllowanceService(
             return null;
         var command = await CommandForAsync(create.Request, create.Caller, id, call, cancellationToken).ConfigureAwait(false);
         var candidates = await allowances.CoveringAsync(call, create.Key?.Scope, cancellationToken).ConfigureAwait(false);
-        // The entity compares the targets too, but during a rolling upgrade it may run on a node that does not.
+        // The entity compares the targets too. This filter saves the commands that it would refuse.
         foreach (var approval in candidates.Where(candidate => CallTarget.Of(candidate.Request) == command.Target))
         {
             // An entity that was loaded before the restore was recorded does not know about it.

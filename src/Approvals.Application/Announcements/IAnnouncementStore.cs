@@ -16,6 +16,5 @@ public interface IAnnouncementStore
     Task PlanAsync(AnnouncementId change, IReadOnlyList<AnnouncementDelivery> deliveries, CancellationToken cancellationToken);
 
     /// <summary>Moves the unsent and in-app announcements of version 0.3.0 into the queue, with their read marks.</summary>
-    /// <returns>False while an older node is running. That node sends announcements itself, and cannot read them in the queue.</returns>
-    Task<bool> AdoptOlderAsync(CancellationToken cancellationToken);
+    Task AdoptOlderAsync(CancellationToken cancellationToken);
 }

@@ -6,15 +6,11 @@ public static class SchemaGuard
     /// <summary>Call this after validation and never for a preview. A call that stores nothing must not prevent a rollback.</summary>
     /// <exception cref="OlderVersionException">A node of an older version is running.</exception>
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
-    public static async Task RequireAsync(
-        this IOlderVersions older, IEnumerable<SchemaRequirement> requirements, CancellationToken cancellationToken)
+    public static async Task RequireAsync(this IOlderVersions older, SchemaRequirement requirement, CancellationToken cancellationToken)
     {
-        foreach (var requirement in requirements.Distinct())
-        {
-            if (requirement.PreventsRollback)
-                await older.ShutOutAsync(requirement.Feature, cancellationToken);
-            else if (await older.IsOneRunningAsync(requirement.Feature, cancellationToken))
-                throw new OlderVersionException();
-        }
+        if (requirement.PreventsRollback)
+            await older.ShutOutAsync(requirement.Feature, cancellationToken);
+        else if (await older.IsOneRunningAsync(requirement.Feature, cancellationToken))
+            throw new OlderVersionException();
     }
 }

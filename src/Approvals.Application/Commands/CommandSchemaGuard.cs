@@ -2,7 +2,6 @@ using Approvals.Application.Cluster;
 using Approvals.Application.Gateway;
 using Approvals.Application.Reading;
 using Approvals.Domain;
-using Approvals.Domain.Participants;
 using Approvals.Domain.Starting;
 
 namespace Approvals.Application.Commands;
@@ -21,22 +20,10 @@ public sealed class CommandSchemaGuard(IApprovalReader reader, IOlderVersions ol
             return null;
 
         var approval = await reader.FindAsync(id, caller, cancellationToken);
-        if (command is ApprovalCommand.CastVote vote)
-        {
-            // Every version can execute a vote, so the entity gives the refusal.
-            if (IsStoredWithResetMark(vote, approval))
-                await older.RequireAsync([requirement], cancellationToken);
-            return null;
-        }
-
-        // A refused result can still free its concurrency group.
         var trial = Decider.Decide(id, approval, StartFacts.AssumedFor(approval), command, approval?.UpdatedAt ?? default);
-        if (trial is { Refusal: { } refusal, Group: null })
+        if (trial.Refusal is { } refusal)
             return new CommandResult(approval, refusal, Changed: false);
-        await older.RequireAsync([requirement], cancellationToken);
+        await older.RequireAsync(requirement, cancellationToken);
         return null;
     }
-
-    private static bool IsStoredWithResetMark(ApprovalCommand.CastVote vote, Approval? approval) =>
-        approval?.ResetBy(vote.Caller.Person) is not null && Decider.Decide(approval.Id, approval, vote, approval.UpdatedAt).Changed;
 }

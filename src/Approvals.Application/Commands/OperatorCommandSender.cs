@@ -61,7 +61,7 @@ public sealed class OperatorCommandSender(
         var call = new OperatorCall { KeyId = caller.KeyId, ApprovalId = permit };
         var result = await gateway.AskAsync(id, With(command, caller, call), cancellationToken);
         if (result.Refusal is null)
-            await TryLogAsync(approval, isErasure: command is ApprovalCommand.Erase && result.Changed);
+            await TryLogAsync(approval);
         return result;
     }
 
@@ -75,11 +75,11 @@ public sealed class OperatorCommandSender(
     };
 
     /// <summary>The command has taken effect even if this fails. The event's outbox message then writes the entry.</summary>
-    private async Task TryLogAsync(Approval before, bool isErasure)
+    private async Task TryLogAsync(Approval before)
     {
         try
         {
-            await changes.WriteAsync(before.Id, before.Version, isErasure, CancellationToken.None);
+            await changes.WriteAsync(before.Id, before.Version, CancellationToken.None);
         }
         catch (JournalException failure)
         {

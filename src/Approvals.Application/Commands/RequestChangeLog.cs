@@ -25,17 +25,16 @@ public sealed class RequestChangeLog(IApprovalReader reader, IAdminLog log)
     };
 
     public Task WriteAsync(OutboxMessage message, CancellationToken cancellationToken) =>
-        WriteAsync(message.ApprovalId, message.Version - 1, includesUnmarkedErasure: false, cancellationToken);
+        WriteAsync(message.ApprovalId, message.Version - 1, cancellationToken);
 
-    /// <param name="includesUnmarkedErasure">True after an operator's erasure, because a node of an older version does not mark it.</param>
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
-    public async Task WriteAsync(Guid id, int afterVersion, bool includesUnmarkedErasure, CancellationToken cancellationToken)
+    public async Task WriteAsync(Guid id, int afterVersion, CancellationToken cancellationToken)
     {
         foreach (var row in await reader.AuditAsync(id, afterVersion, cancellationToken))
         {
             if (row.Payload is null || EventCodec.Read(id, row.Version, row.At, row.Payload) is not { Actor: { } actor } recorded)
                 continue;
-            if (RequestChanges.ToLog(recorded, includesUnmarkedErasure) is not { } change)
+            if (RequestChanges.ToLog(recorded) is not { } change)
                 continue;
             var call = CallOf(recorded.Event);
             // After a restore, another event can have the version of a lost one.

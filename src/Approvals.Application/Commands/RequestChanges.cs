@@ -44,13 +44,13 @@ internal static class RequestChanges
 
     /// <summary>The log entry of an event. It has no title or reason, because erasing the request must remove those texts.</summary>
     /// <returns>Null for an event that is not logged.</returns>
-    public static AdminChange? ToLog(RecordedEvent recorded, bool includesUnmarkedErasure) => recorded.Event switch
+    public static AdminChange? ToLog(RecordedEvent recorded) => recorded.Event switch
     {
         ApprovalEvent.Decided { Cause: Cause.Override } decided => Overridden(recorded.ApprovalId, decided.Outcome),
         ApprovalEvent.Delegated made when made.Call is not null || made.From != recorded.Actor =>
             Replaced(recorded.ApprovalId, made.From, made.To),
         ApprovalEvent.Exempted exempted => Exempted(recorded.ApprovalId, exempted.Freezes),
-        ApprovalEvent.Erased erased when erased.Call is not null || includesUnmarkedErasure => Erased(recorded.ApprovalId),
+        ApprovalEvent.Erased { Call: not null } => Erased(recorded.ApprovalId),
         _ => null,
     };
 

@@ -24,7 +24,6 @@ public sealed class CreateApprovalHandler(
     /// <exception cref="RateLimitException">The requester has reached a limit.</exception>
     /// <exception cref="RequestInFlightException">A request with the same idempotency key is in progress on this node.</exception>
     /// <exception cref="RevokedKeyException">The agent was stopped during the call.</exception>
-    /// <exception cref="Cluster.OlderVersionException">A node of an older version is up, and it would misread the request.</exception>
     /// <exception cref="Journal.JournalException">See <see cref="IApprovalGateway.AskAsync"/>.</exception>
     public async Task<CommandResult> HandleAsync(CreateApprovalCommand command, CancellationToken cancellationToken)
     {

@@ -66,7 +66,7 @@ public sealed class CreatePreviewService(
         Caller caller, CreateApprovalRequest draft, PolicySet known, CreationFacts? assumed, CancellationToken cancellationToken)
     {
         var starters = await admissions.FindStartersAsync(caller, draft, cancellationToken);
-        var admission = await admissions.EvaluateAsync(draft, starters with { Facts = assumed }, known, cancellationToken);
+        var admission = await admissions.AdmitAsync(draft, starters with { Facts = assumed }, known, cancellationToken);
         if (admission.Request is not { } request)
             return (null, admission.Refusal ?? Refusal.Invalid(admission.Errors));
         var create = new ApprovalCommand.Create(caller, minimum.Restrict(request), minimum);

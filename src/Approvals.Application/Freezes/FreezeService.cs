@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using Approvals.Application.AdminLog;
-using Approvals.Application.Cluster;
 using Approvals.Application.Holds;
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.Protection;
@@ -20,7 +19,7 @@ namespace Approvals.Application.Freezes;
 /// <summary>Starts, lists and lifts freezes. Only a lift is a protected call, because nothing may delay a freeze.</summary>
 public sealed class FreezeService(
     IFreezeStore store, FreezeCache cache, IReadyRequests ready, ICurrentPolicies policies, IProtectedCalls protectedCalls,
-    IOlderVersions older, DatabaseClock clock, IApprovalReader reader, RequestNoticeReader noticeReader)
+    DatabaseClock clock, IApprovalReader reader, RequestNoticeReader noticeReader)
 {
     private const int MaxPreviewItems = 100;
 
@@ -38,7 +37,6 @@ public sealed class FreezeService(
     /// <summary>False for a freeze that is planned, has ended or was lifted.</summary>
     public bool IsActive(Freeze freeze) => cache.Current.ActiveAt(clock.RequireNow()).Any(active => active.Id == freeze.Id);
 
-    /// <exception cref="OlderVersionException">A node of an older version is running, and it would ignore the freeze.</exception>
     public async Task<FreezeResult> StartAsync(FreezeSpec spec, Caller caller, IdempotencyKey? key, CancellationToken cancellationToken)
     {
         if (!caller.Is(Roles.Operator))
@@ -52,7 +50,6 @@ public sealed class FreezeService(
         if (freeze is null || errors.Any)
             return Refuse(Refusal.Invalid(errors.ToErrors()));
 
-        await older.RequireAsync(RequiredSchema.OfFreeze(), cancellationToken);
         var (stored, isNew) = await store.StartAsync(freeze, call, cancellationToken);
         if (!isNew && !IsRetry(freeze, stored))
             return Refuse(Refusal.KeyReused);

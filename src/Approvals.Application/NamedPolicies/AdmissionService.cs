@@ -1,4 +1,3 @@
-using Approvals.Application.Cluster;
 using Approvals.Application.People;
 using Approvals.Application.Setup;
 using Approvals.Application.Timers;
@@ -11,8 +10,8 @@ namespace Approvals.Application.NamedPolicies;
 
 /// <summary>Validates a create request and applies the named policies to it.</summary>
 public sealed class AdmissionService(
-    IOlderVersions older, PersonDirectory people, IKnownPeopleStore credentials, RequestDefaults defaults, AdmissionOptions options,
-    NewInstallationDefaults? installation = null, MinimumPolicy? minimum = null, ApproverDirectory? approvers = null,
+    PersonDirectory people, IKnownPeopleStore credentials, RequestDefaults defaults, AdmissionOptions options,
+    NewInstallationDefaults? installation = null, ApproverDirectory? approvers = null,
     NamesakeFinder? namesakes = null, DatabaseClock? clock = null, ICurrentGroups? memberships = null)
 {
     private readonly StarterLookup lookup = new(people, credentials, namesakes);
@@ -23,18 +22,8 @@ public sealed class AdmissionService(
         lookup.FindAsync(caller, draft, cancellationToken);
 
     /// <summary>Admits or refuses the request under the given policies. The result is valid only while those policies are current.</summary>
-    /// <exception cref="OlderVersionException">A node of an older version is up, and it would misread the request.</exception>
     /// <exception cref="Journal.JournalUnavailableException">The database did not answer.</exception>
     public async ValueTask<Admission> AdmitAsync(CreateApprovalRequest draft, Starters starters, PolicySet policies, CancellationToken cancellationToken)
-    {
-        var admission = await EvaluateAsync(draft, starters, policies, cancellationToken).ConfigureAwait(false);
-        if (admission.Request is { } request)
-            await older.RequireAsync(RequiredSchema.Of(request, draft, policies, minimum), cancellationToken).ConfigureAwait(false);
-        return admission;
-    }
-
-    /// <summary>Like <see cref="AdmitAsync"/>, but for a request that will not be stored. It leaves older versions able to start.</summary>
-    public async ValueTask<Admission> EvaluateAsync(CreateApprovalRequest draft, Starters starters, PolicySet policies, CancellationToken cancellationToken)
     {
         var caller = await WithKnownGroupsAsync(starters.Requester, policies, cancellationToken).ConfigureAwait(false);
         var effective = installation is null
@@ -48,11 +37,7 @@ public sealed class AdmissionService(
 
         if (TermsWithFacts(draft, caller, policies) is { } terms)
             starters = starters with { Facts = await facts.FindAsync(terms, starters, cancellationToken).ConfigureAwait(false) };
-        var admission = Admission.Of(draft, starters with { Requester = caller }, policies, effective, options.IsPolicyRequired);
-        if (admission.Request?.WindowEnd is null)
-            return admission;
-        var isBesideOlderNode = await older.WasOneRunningAsync(NewFeature.Order, cancellationToken).ConfigureAwait(false);
-        return isBesideOlderNode ? admission.WithoutWindow() : admission;
+        return Admission.Of(draft, starters with { Requester = caller }, policies, effective, options.IsPolicyRequired);
     }
 
     /// <returns>Null if the conditions that decide the request use no facts.</returns>

@@ -21,6 +21,5 @@ public interface INamedPolicyStore
 
     /// <summary>Adds and logs changes to different policies, all or none. Returns false if another change was first.</summary>
     /// <param name="changes">Sorted by name, so that two batches cannot deadlock.</param>
-    /// <exception cref="Cluster.OlderVersionException">A node of an older version is up.</exception>
     Task<bool> AppendAsync(IReadOnlyList<PolicyChange> changes, AdminCall call, CancellationToken cancellationToken);
 }

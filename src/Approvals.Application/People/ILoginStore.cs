@@ -12,7 +12,6 @@ public interface ILoginStore
 
     /// <summary>Replaces the logins of the name's current or last holder, and logs the change.</summary>
     /// <returns>Why nothing was changed, or null on success.</returns>
-    /// <exception cref="Cluster.OlderVersionException">A node of an older version is up, and it would ignore the logins.</exception>
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
     Task<LoginRefusal?> SetAsync(Principal name, IReadOnlyList<Principal> logins, AdminCall call, CancellationToken cancellationToken);
 }

@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Approvals.Application.Accounts;
 using Approvals.Application.AdminLog;
 using Approvals.Application.Callers;
-using Approvals.Application.Cluster;
 using Approvals.Application.Commands;
 using Approvals.Application.Keys;
 using Approvals.Application.People;
@@ -18,19 +17,17 @@ namespace Approvals.Application.PersonalData;
 public sealed class PersonErasureService(
     IPersonalDataStore store, PersonSearch search, ErasurePreview preview, RequestEraser requests, LegalHold hold, IHeldErasures held,
     PersonDirectory people, IDirectoryUserStore directory, ILocalAccountStore accounts, SignOuts signOuts, IApiKeyStore keys,
-    KeyLineage lineage, IProtectedCalls calls, IOlderVersions older)
+    KeyLineage lineage, IProtectedCalls calls)
 {
     /// <summary>Erases one portion. A repeat continues where an earlier call ended or failed.</summary>
     /// <param name="after">The <see cref="PersonErasure.Next"/> of the portion before; null for the first one.</param>
     /// <exception cref="SelfErasureException">The person is behind the call.</exception>
-    /// <exception cref="OlderVersionException">A node of an older version is running.</exception>
     /// <exception cref="Journal.JournalException">The database is unavailable or overloaded.</exception>
     public async Task<PersonErasure> EraseAsync(Principal person, Caller caller, string reason, Guid? after, CancellationToken token)
     {
         var names = await search.NamesOfAsync(person, token);
         if (await lineage.IsBehindAsync(caller, names, token))
             throw new SelfErasureException();
-        await older.RequireAsync(RequiredSchema.OfPersonErasure(), token);
         var change = new AdminChange(AdminChain.ErasureType, person.Text, null, new JsonObject { ["reason"] = reason })
         {
             Person = await HolderOfAsync(person, names, token),

@@ -99,7 +99,7 @@ public sealed class ServerAvailability(
             .ToList();
         if (earlier.Find(node => now - node.HeartbeatAge > start) is not { } covering)
             return (start, !earlier.Exists(node => node.StateAfter(self.NodeTimeout) != NodeState.Gone));
-        // Nodes before 0.5.0 store no instant.
+        // The other node may not have stored its start yet.
         return await store.ReadAvailableSinceAsync(cancellationToken) is null ? (covering.StartedAt, true) : null;
     }
 }

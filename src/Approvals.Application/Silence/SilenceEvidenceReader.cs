@@ -1,5 +1,4 @@
 using Approvals.Application.Access;
-using Approvals.Application.Cluster;
 using Approvals.Application.Reading;
 using Approvals.Application.Timers;
 using Approvals.Domain;
@@ -13,7 +12,7 @@ namespace Approvals.Application.Silence;
 /// unavailable.
 /// </summary>
 public sealed class SilenceEvidenceReader(
-    AskedApprovers approvers, ISilenceStore store, IRelatedRequests history, ServerAvailability server, IOlderVersions older,
+    AskedApprovers approvers, ISilenceStore store, IRelatedRequests history, ServerAvailability server,
     AccessCache access, DatabaseClock clock) : ISilenceEvidenceReader, IDisposable
 {
     /// <summary>Many deadlines at once must leave database connections for votes.</summary>
@@ -60,22 +59,19 @@ public sealed class SilenceEvidenceReader(
     private async Task<SilenceEvidence> ReadCircumstancesAsync(
         Approval approval, FinalPeriod period, bool isForecast, CancellationToken cancellationToken)
     {
-        var hasNextStage = approval.Stage + 1 < approval.Request.Stages.Count;
         var availableSince = server.ReadSinceAsync(cancellationToken);
         var changes = store.ReadChangesAsync(period.Start, cancellationToken);
         var restore = history.FindRestoreAsync(approval, cancellationToken);
-        var hasOlderNode = hasNextStage ? older.IsOneRunningAsync(NewFeature.SilentStages, cancellationToken) : Task.FromResult(false);
         var reachedGroups = approvers.HasUnlistedMembers
             ? store.FindReachedGroupsAsync(approval, withPending: isForecast, cancellationToken)
             : Task.FromResult<IReadOnlyList<Principal>>([]);
-        await Task.WhenAll(availableSince, changes, restore, hasOlderNode, reachedGroups);
+        await Task.WhenAll(availableSince, changes, restore, reachedGroups);
         return new SilenceEvidence
         {
             AvailableSince = await availableSince,
             Changes = await changes,
             Absences = access.GetOutOfOffice().Periods,
             MayHaveLostVotes = await restore is not null,
-            HasOlderNode = await hasOlderNode,
             ReachedGroups = await reachedGroups,
         };
     }

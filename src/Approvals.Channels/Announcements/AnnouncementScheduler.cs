@@ -57,8 +57,6 @@ internal sealed class AnnouncementScheduler(
 
     private async Task PlanAsync(CancellationToken cancellationToken)
     {
-        if (!await store.AdoptOlderAsync(cancellationToken))
-            return;
         while (await store.FindUnplannedAsync(NotifiesAdmins, BatchSize, cancellationToken) is { Count: > 0 } changes)
         {
             foreach (var change in changes)

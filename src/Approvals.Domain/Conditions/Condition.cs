@@ -56,7 +56,7 @@ public sealed record Condition
     /// <summary>True if this node or a node below it reads a claim.</summary>
     public bool UsesClaims() => Nodes().Any(node => node.Claim is not null);
 
-    /// <summary>True if a node reads a fact, or orders a value by a date or relative time. Version 0.4.0 can do neither.</summary>
+    /// <summary>True if a node reads a fact, or orders a value by a date or relative time.</summary>
     public bool UsesFacts() => Nodes().Any(node => node.Fact is not null || node.OrdersByDate() || RelativeTime.Of(node) is not null);
 
     internal bool IsOrdering() => Op is "lt" or "le" or "gt" or "ge";
@@ -64,9 +64,6 @@ public sealed record Condition
     /// <summary>True if this node orders a value by a fixed date.</summary>
     internal bool OrdersByDate() =>
         IsOrdering() && Value?.Parse() is { ValueKind: JsonValueKind.String } text && CalendarDate.Parse(text.GetString()) is not null;
-
-    /// <summary>True if this node or a node below it uses <c>runsOnly</c>.</summary>
-    public bool UsesCommandLists() => Nodes().Any(node => node.Op == "runsOnly");
 
     /// <summary>True if a pattern has a POSIX class or word boundary, which version 0.3.0 reads as ordinary characters.</summary>
     public bool UsesPosixPatterns() => Nodes().Any(node => node.Pattern() is { } pattern && SafePattern.ToDotNet(pattern) != pattern);

@@ -6,9 +6,6 @@ namespace Approvals.Domain.Conditions;
 internal sealed class EvaluatedCondition(
     Condition evaluated, RawJson evaluatedContext, RawJson? evaluatedClaims, ConditionEvaluation result)
 {
-    /// <summary>True if the condition would hold if masked and omitted values were taken as they were sent.</summary>
-    public bool DependsOnMask { get; init; }
-
     /// <returns>Null if the result belongs to other inputs.</returns>
     public ConditionEvaluation? ResultFor(Condition condition, RawJson context, RawJson? claims) =>
         ReferenceEquals(condition, evaluated) && ReferenceEquals(context, evaluatedContext) && ReferenceEquals(claims, evaluatedClaims)

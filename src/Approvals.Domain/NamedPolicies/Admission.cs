@@ -57,9 +57,6 @@ public sealed record Admission
     public static NamedPolicy? PolicyFor(CreateApprovalRequest draft, Caller caller, PolicySet policies) =>
         draft.Policy is null ? policies.DefaultFor(caller) : policies.For(caller).FirstOrDefault(policy => policy.Name == draft.Policy);
 
-    /// <summary>For a request beside version 0.5.0, which would not enforce the end of a start window.</summary>
-    public Admission WithoutWindow() => this with { Request = Request is null ? null : Request with { WindowEnd = null } };
-
     private static Admission Judge(CreateApprovalRequest draft, Caller caller, PolicySet policies, RequestDefaults defaults, bool isPolicyRequired, Starters starters)
     {
         var policy = PolicyFor(draft, caller, policies);

@@ -37,9 +37,6 @@ public sealed record NamedPolicy(string Name, int Version, PolicyDocument Docume
     public bool HasFallback { get; } =
         Document.Stages?.Any(stage => stage?.AllRules().Any(entry => entry.Rule.Fallback is not null) == true) == true;
 
-    /// <inheritdoc cref="RequestTerms.UsesAlternatives"/>
-    public bool UsesAlternatives { get; } = Document.UsesAlternatives();
-
     /// <summary>
     /// See <see cref="RequestTerms.UsesFacts"/>. False for a version that was stored before 0.5.0, so that its dates stay unordered and an
     /// upgrade approves nothing new.

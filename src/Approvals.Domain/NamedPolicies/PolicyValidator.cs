@@ -169,7 +169,7 @@ public static class PolicyValidator
     private static List<RuleSpec>? Stored(IReadOnlyList<RuleSpec?>? rules) =>
         rules?.Select(rule => rule! with { From = Folded(rule.From, rule.HasLookup()), Fallback = Folded(rule.Fallback) }).ToList();
 
-    /// <summary>Stores false like an omitted field, so that it is no difference between versions, and older nodes can read it.</summary>
+    /// <summary>Stores false like an omitted field, so that it is no difference between versions.</summary>
     private static bool? TrueOrOmitted(bool? flag) => flag == true ? true : null;
 
     private static List<string>? Folded(IReadOnlyList<string?>? names, bool hasLookup = false) => names?

@@ -172,7 +172,7 @@ public sealed record ApprovalRequest
 
     /// <summary>
     /// The sum of <see cref="NotBefore"/> and <see cref="ValidForMs"/>, after which nothing is approved or started. Null if either is
-    /// missing, and for a request that was created by or beside version 0.5.0.
+    /// missing, and for a request that was created by version 0.5.0, or by version 0.6.0 beside it.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? WindowEnd { get; init; }
@@ -229,25 +229,9 @@ public sealed record ApprovalRequest
     [JsonIgnore]
     public long? FirstDeadlineMs => TimeoutIn(0) is not { } timeout || WaitsForMs < timeout ? WaitsForMs : timeout;
 
-    /// <summary>True if the versions before the named policies would misread the request, because they ignore these fields.</summary>
-    [JsonIgnore]
-    public bool IsMisreadByOlderVersions => Initiator is not null || Policy is not null || Concurrency is not null || ValidForMs is not null || WaitsForMs is not null;
-
-    /// <inheritdoc cref="RequestTerms.UsesRouting"/>
-    [JsonIgnore]
-    public bool UsesRouting => Routing is not null || AutoApprove?.Nodes().Any(node => node.Where is not null) == true;
-
     /// <summary>True if a condition reads a claim, including the condition of a stage that does not apply.</summary>
     [JsonIgnore]
     public bool UsesClaims => Conditions().Any(condition => condition.UsesClaims());
-
-    /// <inheritdoc cref="Condition.UsesFacts"/>
-    [JsonIgnore]
-    public bool UsesFacts => Facts is not null;
-
-    /// <summary>True if version 0.3.0 could give <see cref="AutoApprove"/> another result when it hosts the approval.</summary>
-    public bool HasStricterAutoApproval() =>
-        AutoApprove is { } condition && (EvaluatedAutoApproval?.DependsOnMask == true || condition.UsesPosixPatterns());
 
     /// <summary>True if a mandatory stage applies, so that no rule or allowance can approve the request.</summary>
     [JsonIgnore]

@@ -23,7 +23,4 @@ public sealed record InputSpec([property: Required] string? Name)
     /// <summary>The currency of a money field, such as <c>EUR</c>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Currency { get; init; }
-
-    /// <summary>True for a type that version 0.4.0 would read as a string.</summary>
-    public bool UsesFormats() => Type is "money" or "date" or "link" || Currency is not null;
 }

@@ -57,13 +57,10 @@ public abstract record RequestTerms
 
     public string? Callback { get; init; }
 
-    /// <summary>True if any stage is mandatory, which older versions would ignore.</summary>
-    public bool UsesMandatoryStages() => Stages?.Any(stage => stage?.Mandatory == true) == true;
-
     /// <summary>True if a stage has alternatives, shared votes, a timeout, or a rule with a condition, lookup or fallback.</summary>
     public bool UsesAlternatives() => Stages?.Any(stage => stage?.PolicyOnlyFields().Any() == true) == true;
 
-    /// <summary>True if a condition reads a claim, which older versions cannot evaluate.</summary>
+    /// <summary>True if a condition reads a claim.</summary>
     public bool UsesClaims() => Conditions().Any(condition => condition.UsesClaims());
 
     /// <inheritdoc cref="Condition.UsesFacts"/>
@@ -83,8 +80,4 @@ public abstract record RequestTerms
         .Concat((Stages ?? []).SelectMany(stage => stage?.AllRules() ?? []).Select(entry => entry.Rule.When))
         .Append(AutoApprove)
         .OfType<Condition>();
-
-    /// <summary>True if the terms use <c>when</c>, <c>autoReject</c>, <c>some</c> or <c>every</c>, which older versions would ignore.</summary>
-    public bool UsesRouting() =>
-        AutoReject is { Count: > 0 } || Stages?.Any(stage => stage?.When is not null) == true || AutoApprove?.Nodes().Any(node => node.Where is not null) == true;
 }

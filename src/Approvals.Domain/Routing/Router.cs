@@ -17,12 +17,7 @@ internal static class Router
         // This condition comes last, so that its patterns cannot use up the budget of the rejection rules.
         var evaluator = ConditionEvaluator.For(routed.Context, routed.Workload, routed.Facts, patterns);
         var result = evaluator.Evaluate(condition);
-        var evaluated = new EvaluatedCondition(condition, routed.Context, routed.Workload?.Claims, result)
-        {
-            DependsOnMask = evaluator.HasMetMask
-                && !result.Held
-                && ConditionEvaluator.AsSent(routed.Context, routed.Workload, routed.Facts, patterns).Evaluate(condition).Held,
-        };
+        var evaluated = new EvaluatedCondition(condition, routed.Context, routed.Workload?.Claims, result);
         return routed with { EvaluatedAutoApproval = evaluated };
     }
 

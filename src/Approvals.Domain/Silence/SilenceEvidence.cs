@@ -30,9 +30,6 @@ public sealed record SilenceEvidence
     /// <summary>True if the database was restored after the request was created, and a rejection may have been lost.</summary>
     public bool MayHaveLostVotes { get; init; }
 
-    /// <summary>True if a node is running that does not know stages that pass by silence.</summary>
-    public bool HasOlderNode { get; init; }
-
     /// <summary>True if a person or service was neither away nor had its access changed during a period.</summary>
     public bool WasPresent(Caller caller, FinalPeriod period) =>
         (caller.Person?.NamesNow ?? []).Append(caller.Self).All(name => !HasChanged(name, period) && !WasAway(name, period));

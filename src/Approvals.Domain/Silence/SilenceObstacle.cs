@@ -14,7 +14,6 @@ public enum SilenceObstacle
     TooFewApprovers,
     Outage,
     Restore,
-    OlderNode,
 
     /// <summary>The decision was made without the evidence.</summary>
     NoEvidence,

@@ -34,7 +34,6 @@ public sealed record SilenceOutcome(SilenceObstacle? Obstacle)
         SilenceObstacle.TooFewApprovers => $"too few approvers {verb} able to vote near the deadline ({Shortage()})",
         SilenceObstacle.Outage => "the server was unavailable near the deadline",
         SilenceObstacle.Restore => "a restore of the database may have lost an objection",
-        SilenceObstacle.OlderNode => "the next stage cannot open while a node of an older version is running",
         _ => "the server could not check who was able to vote",
     };
 

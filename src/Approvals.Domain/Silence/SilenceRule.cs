@@ -46,8 +46,6 @@ public static class SilenceRule
         if (evidence.AvailableSince > period.Start)
             return new SilenceOutcome(SilenceObstacle.Outage);
         var hasNextStage = approval.Stage + 1 < approval.Request.Stages.Count;
-        if (hasNextStage && evidence.HasOlderNode)
-            return new SilenceOutcome(SilenceObstacle.OlderNode);
         return new SilenceOutcome(Obstacle: null) { OpensNextStage = hasNextStage };
     }
 

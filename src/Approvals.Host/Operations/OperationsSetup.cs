@@ -27,7 +27,6 @@ public static class OperationsSetup
         builder.Services.AddSingleton<Readiness>();
         builder.Services.AddSingleton(new AccessSettings(builder.Configuration));
         builder.Services.AddSingleton(LoggedSettings.Read(builder.Configuration, settings.Auth));
-        builder.Services.AddSingleton(provider => ActivatorUtilities.CreateInstance<UpgradeGuard>(provider, settings));
         builder.Services.AddSingleton<SchemaPreparation>();
         builder.Services.AddHostedService(provider => provider.GetRequiredService<SchemaPreparation>());
         string?[] notices = [.. settings.Warnings, settings.TimeLimitWarning, TemporaryFolder.FindProblem()];

@@ -20,7 +20,7 @@ namespace Approvals.Host.Operations;
 /// </summary>
 public sealed class SchemaPreparation(
     ISchema schema, ISettingsLog settingsLog, LoggedSettings settings, Readiness readiness, IHostApplicationLifetime lifetime,
-    TimeProvider time, ILogger<SchemaPreparation> log, TimeLimits? timeLimits = null, UpgradeGuard? upgradeGuard = null,
+    TimeProvider time, ILogger<SchemaPreparation> log, TimeLimits? timeLimits = null,
     AccessSettings? accessSettings = null, IAnnouncementStore? announcements = null, NewDatabaseGuard? newDatabaseGuard = null,
     IRestores? restores = null)
     : BackgroundService, IHostedLifecycleService
@@ -93,8 +93,6 @@ public sealed class SchemaPreparation(
             log.LogInformation("The database schema is from a newer version ({Migrations}) but is compatible with this version", string.Join(", ", newer));
         if (restores is not null)
             await restores.PrepareNodeAsync(cancellationToken);
-        if (upgradeGuard is not null)
-            await upgradeGuard.ShutOutOlderVersionsAsync(cancellationToken);
         // The node must not apply rules that are not in the log yet.
         var others = accessSettings is null ? [] : await accessSettings.ReadAsync(settingsLog, cancellationToken);
         var sections = settings.Sections.Concat(others).ToDictionary(StringComparer.Ordinal);

@@ -1,7 +1,6 @@
 using System.Data.Common;
 using Approvals.Application.Announcements;
 using Approvals.Application.Audit;
-using Approvals.Application.Cluster;
 using Approvals.Application.NamedPolicies;
 using Approvals.Domain.Audit;
 using Approvals.Domain.NamedPolicies;
@@ -19,7 +18,7 @@ namespace Approvals.Storage.Announcements;
 /// The deliveries of an announcement share a random ID in place of a request's ID. Their note is its <see cref="AnnouncementId"/>.
 /// </summary>
 internal sealed class AnnouncementStore(
-    SqlDatabase database, QueueStarts starts, INamedPolicyStore policies, IOlderVersions versions, TimeProvider time) : IAnnouncementStore
+    SqlDatabase database, QueueStarts starts, INamedPolicyStore policies, TimeProvider time) : IAnnouncementStore
 {
     /// <summary>True if the delivery <c>n</c> is an announcement. Their IDs have their own range, so an index finds them.</summary>
     public const string IsAnnouncement = "n.approval_id < '00000001-0000-0000-0000-000000000000' AND n.event = 'notice'";
@@ -77,10 +76,8 @@ internal sealed class AnnouncementStore(
             },
             cancellationToken));
 
-    public async Task<bool> AdoptOlderAsync(CancellationToken cancellationToken)
+    public async Task AdoptOlderAsync(CancellationToken cancellationToken)
     {
-        if (await versions.IsOneRunningAsync(NewFeature.Governance, cancellationToken))
-            return false;
         var changes = await database.Background.QueryAsync(
             "SELECT DISTINCT name, version FROM policy_notices",
             null, row => new AnnouncementId(row.GetString(0), row.GetInt32(1)), cancellationToken);
@@ -89,8 +86,6 @@ internal sealed class AnnouncementStore(
             await starts.ScheduleDeliveriesAsync(() =>
                 database.Deliveries.TransactionAsync(connection => AdoptAsync(connection, change, cancellationToken), cancellationToken));
         }
-
-        return true;
     }
 
     private static Announcement.Deactivated DeactivationOf(DbDataReader row) => new(

@@ -1,10 +1,9 @@
-using Approvals.Application.Cluster;
 using Approvals.Storage.Holds;
 
 namespace Approvals.Storage.Backups;
 
 /// <summary>Adds the current and planned freezes of the previous database. A lift is not a restriction, so it is not repeated.</summary>
-internal sealed class FreezeCarryOver(PreviousDatabase previous, SqlDatabase restored, IOlderVersions older, TimeProvider time)
+internal sealed class FreezeCarryOver(PreviousDatabase previous, SqlDatabase restored, TimeProvider time)
 {
     public const string Subject = "freezes";
 
@@ -16,7 +15,7 @@ internal sealed class FreezeCarryOver(PreviousDatabase previous, SqlDatabase res
         var open = await previous.TryQueryAsync(
             Subject, $"SELECT {FreezeSql.Columns} FROM (SELECT @now AS at) now JOIN freezes f ON {FreezeSql.IsOpen} ORDER BY f.revision",
             new { now = time.GetUtcNow() }, FreezeSql.Read, cancellationToken);
-        var store = new FreezeStore(restored, older);
+        var store = new FreezeStore(restored);
         var added = 0;
         foreach (var freeze in open ?? [])
         {

@@ -2,7 +2,6 @@ using System.Data.Common;
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Approvals.Application.AdminLog;
-using Approvals.Application.Cluster;
 using Approvals.Application.Holds;
 using Approvals.Domain.Holds;
 using Approvals.Domain.Principals;
@@ -10,7 +9,7 @@ using Approvals.Storage.AdminLog;
 
 namespace Approvals.Storage.Holds;
 
-internal sealed class FreezeStore(SqlDatabase database, IOlderVersions older) : IFreezeStore
+internal sealed class FreezeStore(SqlDatabase database) : IFreezeStore
 {
     /// <summary>
     /// Waits for the commits that have called <c>lock_freeze_revision</c>, and makes later ones wait. If this process hangs, PostgreSQL
@@ -64,10 +63,8 @@ internal sealed class FreezeStore(SqlDatabase database, IOlderVersions older) : 
         return freeze with { CreatedAt = now, From = isPlanned ? freeze.From : now };
     }
 
-    private async Task<(Freeze Freeze, bool IsNew)> AddAsync(Func<DateTimeOffset, Freeze> create, AdminCall call, CancellationToken token)
-    {
-        await older.RequireAsync([new SchemaRequirement(NewFeature.Freezes)], token);
-        return await database.Requests.ProtectedTransactionAsync(
+    private Task<(Freeze Freeze, bool IsNew)> AddAsync(Func<DateTimeOffset, Freeze> create, AdminCall call, CancellationToken token) =>
+        database.Requests.ProtectedTransactionAsync(
             call,
             async connection =>
             {
@@ -81,7 +78,6 @@ internal sealed class FreezeStore(SqlDatabase database, IOlderVersions older) : 
                 return (freeze, true);
             },
             token);
-    }
 
     /// <returns>The next revision, and the time after the wait.</returns>
     private async Task<(long Revision, DateTimeOffset Now)> LockAsync(DbConnection connection, CancellationToken token)

@@ -1,5 +1,4 @@
 using System.Data.Common;
-using Approvals.Application.Cluster;
 using Approvals.Application.Maintenance;
 using Approvals.Domain.Search;
 
@@ -7,9 +6,9 @@ namespace Approvals.Storage.Maintenance;
 
 /// <summary>
 /// Rewrites the search words in the order of approval IDs. Each batch commits with its position, by compare-and-set, so only one node
-/// writes it. An older node can write old words behind the position, so the pass is repeated after the last such node has stopped.
+/// writes it.
 /// </summary>
-internal sealed class SearchRebuild(SqlDatabase database, IOlderVersions olderVersions) : IRebuild
+internal sealed class SearchRebuild(SqlDatabase database) : IRebuild
 {
     public const string Name = "search index";
 
@@ -21,48 +20,38 @@ internal sealed class SearchRebuild(SqlDatabase database, IOlderVersions olderVe
         var (stored, pass) = await ReadAsync(cancellationToken);
         if (pass is not null)
             return new PendingRebuild(Name, pass.Done, Math.Max(pass.Done, pass.Total));
-        var isNeeded = stored < SearchWords.Version || (stored == SearchWords.Version && await IsOlderNodeUpAsync(cancellationToken));
-        return isNeeded ? new PendingRebuild(Name, 0, 0) : null;
+        return stored < SearchWords.Version ? new PendingRebuild(Name, 0, 0) : null;
     }
 
     public async Task<RebuildStep> AdvanceAsync(CancellationToken cancellationToken)
     {
-        var isOlderNodeUp = await IsOlderNodeUpAsync(cancellationToken);
         var (stored, pass) = await ReadAsync(cancellationToken);
-        if (stored > SearchWords.Version || (stored == SearchWords.Version && pass is null && !isOlderNodeUp))
+        if (stored > SearchWords.Version || (stored == SearchWords.Version && pass is null))
             return RebuildStep.Complete;
-        // Older nodes report any unfinished pass as an incomplete index, and would keep doing so after an abandoned upgrade.
-        if (isOlderNodeUp && pass is null && stored == SearchWords.Version - 1)
-            return RebuildStep.WaitsForOlderNodes;
         // The stored version changes if an older server has rebuilt the index by its own rules since the pass began.
-        if (pass is null || pass.FromVersion != stored)
+        if (pass is null || pass.FromVersion != stored || pass.SawOlderNode)
             return await BeginAsync(stored, pass, cancellationToken);
 
         var batch = await Pool.ReadAsync(
             connection => SearchBatch.ReadAsync(connection, database.Dialect, pass.AfterId, cancellationToken), cancellationToken);
-        if (batch.Count == 0 && pass.SawOlderNode)
-            return isOlderNodeUp ? RebuildStep.WaitsForOlderNodes : await BeginAsync(stored, pass, cancellationToken);
-        return await Pool.TransactionAsync(
-            connection => CommitAsync(connection, pass, batch, isOlderNodeUp, cancellationToken), cancellationToken);
+        return await Pool.TransactionAsync(connection => CommitAsync(connection, pass, batch, cancellationToken), cancellationToken);
     }
 
     private static async Task<RebuildStep> CommitAsync(
-        DbConnection connection, Pass pass, SearchBatch batch, bool isOlderNodeUp, CancellationToken cancellationToken)
+        DbConnection connection, Pass pass, SearchBatch batch, CancellationToken cancellationToken)
     {
         var moved = await connection.ExecuteAsync(
             """
-            UPDATE search_rebuild SET after_id = @next, done = done + @Count, saw_older_node = saw_older_node OR @isOlderNodeUp
-            WHERE version = @Version AND after_id = @AfterId AND saw_older_node = @SawOlderNode
+            UPDATE search_rebuild SET after_id = @next, done = done + @Count
+            WHERE version = @Version AND after_id = @AfterId
               AND from_version = (SELECT version FROM approval_search_version) AND from_version = @FromVersion
             """,
             new
             {
                 next = batch.Count == 0 ? pass.AfterId : batch.LastId,
                 batch.Count,
-                isOlderNodeUp,
                 SearchWords.Version,
                 pass.AfterId,
-                pass.SawOlderNode,
                 pass.FromVersion,
             },
             cancellationToken);
@@ -74,8 +63,6 @@ internal sealed class SearchRebuild(SqlDatabase database, IOlderVersions olderVe
             return RebuildStep.Advanced;
         }
 
-        if (isOlderNodeUp)
-            return RebuildStep.WaitsForOlderNodes;
         await SearchIndexState.MarkCompleteAsync(connection, cancellationToken);
         return RebuildStep.Complete;
     }
@@ -117,8 +104,6 @@ internal sealed class SearchRebuild(SqlDatabase database, IOlderVersions olderVe
     private static Pass PassIn(DbDataReader row) =>
         new(row.GetInt32(1), row.GetGuid(2), row.GetInt64(3), row.GetInt64(4), row.GetBoolean(5));
 
-    private Task<bool> IsOlderNodeUpAsync(CancellationToken cancellationToken) =>
-        olderVersions.IsOneRunningAsync(NewFeature.SearchWords, cancellationToken);
-
+    /// <param name="SawOlderNode">Version 0.6.0 sets this if an older node could write old words behind the position.</param>
     private sealed record Pass(int FromVersion, Guid AfterId, long Done, long Total, bool SawOlderNode);
 }

@@ -4,7 +4,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Application.Access;
 using Approvals.Application.AdminLog;
-using Approvals.Application.Cluster;
 using Approvals.Application.NamedPolicies;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
@@ -13,7 +12,7 @@ using Approvals.Storage.AdminLog;
 
 namespace Approvals.Storage.NamedPolicies;
 
-internal sealed class NamedPolicyStore(SqlDatabase database, IOlderVersions older) : INamedPolicyStore
+internal sealed class NamedPolicyStore(SqlDatabase database) : INamedPolicyStore
 {
     public const string Columns = "c.name, c.policy_version, c.version, c.type, c.at, c.payload, c.record, c.prev_hash, c.hash";
 
@@ -44,7 +43,6 @@ internal sealed class NamedPolicyStore(SqlDatabase database, IOlderVersions olde
 
     public async Task<bool> AppendAsync(IReadOnlyList<PolicyChange> changes, AdminCall call, CancellationToken cancellationToken)
     {
-        await older.RequireAsync(changes.SelectMany(change => RequiredSchema.Of(change.ToPolicy().Document)), cancellationToken);
         try
         {
             return await database.Requests.ProtectedTransactionAsync(

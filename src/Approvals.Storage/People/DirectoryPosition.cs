@@ -5,7 +5,7 @@ namespace Approvals.Storage.People;
 /// <summary>Numbers the changes of the directory. The numbers are the versions of users and groups.</summary>
 internal static class DirectoryPosition
 {
-    /// <summary>How long removed members and deleted entries stay recorded. Version 0.1.0 nodes read these records during a rolling upgrade.</summary>
+    /// <summary>How long the rows of removed members are kept.</summary>
     public static readonly TimeSpan KeepRemovalsFor = TimeSpan.FromDays(1);
 
     /// <summary>

@@ -1,6 +1,5 @@
 using System.Data.Common;
 using Approvals.Application.AdminLog;
-using Approvals.Application.Cluster;
 using Approvals.Application.People;
 using Approvals.Domain.People;
 using Approvals.Domain.Principals;
@@ -8,7 +7,7 @@ using Approvals.Storage.AdminLog;
 
 namespace Approvals.Storage.People;
 
-internal sealed class LoginStore(SqlDatabase database, IOlderVersions older) : ILoginStore
+internal sealed class LoginStore(SqlDatabase database) : ILoginStore
 {
     private readonly SqlDialect dialect = database.Dialect;
     private readonly AdminLogWriter log = new(database.Dialect);
@@ -18,17 +17,10 @@ internal sealed class LoginStore(SqlDatabase database, IOlderVersions older) : I
         database.Requests.TransactionAsync(
             connection => LoginRows.CheckAsync(connection, dialect, name, logins, cancellationToken), cancellationToken);
 
-    public async Task<LoginRefusal?> SetAsync(
-        Principal name, IReadOnlyList<Principal> logins, AdminCall call, CancellationToken cancellationToken)
-    {
-        // A call that is refused must not prevent a rollback.
-        if (await CheckAsync(name, logins, cancellationToken) is { } refusal)
-            return refusal;
-        await older.RequireAsync(RequiredSchema.OfLogins(logins), cancellationToken);
-
-        return await database.Requests.ProtectedTransactionAsync(
+    public Task<LoginRefusal?> SetAsync(
+        Principal name, IReadOnlyList<Principal> logins, AdminCall call, CancellationToken cancellationToken) =>
+        database.Requests.ProtectedTransactionAsync(
             call, connection => WriteAsync(connection, name, logins, call, cancellationToken), cancellationToken);
-    }
 
     private async Task<LoginRefusal?> WriteAsync(
         DbConnection connection, Principal name, IReadOnlyList<Principal> logins, AdminCall call, CancellationToken cancellationToken)

@@ -53,9 +53,9 @@ internal sealed class DirectoryGroupStore(SqlDatabase database) : DirectoryTable
     public override Task<bool> DeleteAsync(DirectoryGroup entry, CancellationToken cancellationToken) => Database.Requests.TransactionAsync(
         async connection =>
         {
-            var position = await DirectoryPosition.NextAsync(connection, cancellationToken);
+            await DirectoryPosition.NextAsync(connection, cancellationToken);
             var removals = await DirectoryChanges.RemovalsAsync(connection, "group_id", entry.Id, cancellationToken);
-            if (!await DeleteAsync(connection, entry, position, cancellationToken))
+            if (!await DeleteAsync(connection, entry, cancellationToken))
                 return false;
             await Log.WriteAsync(connection, DirectoryChanges.Call, [.. removals, .. DirectoryChanges.Of(entry, null)], cancellationToken);
             return true;

@@ -37,20 +37,20 @@ internal abstract class DirectoryTable<T>(SqlDatabase database, string table, st
         $"SELECT {columns} FROM {table} WHERE id > @after ORDER BY id LIMIT @take", new { after = last ?? Guid.Empty, take }, read, cancellationToken);
 
     public virtual Task<bool> DeleteAsync(T entry, CancellationToken cancellationToken) => database.Requests.TransactionAsync(
-        async connection => await DeleteAsync(connection, entry, await DirectoryPosition.NextAsync(connection, cancellationToken), cancellationToken), cancellationToken);
+        async connection =>
+        {
+            await DirectoryPosition.NextAsync(connection, cancellationToken);
+            return await DeleteAsync(connection, entry, cancellationToken);
+        },
+        cancellationToken);
 
     /// <returns>False if the entry has another version, or is already deleted.</returns>
-    protected async Task<bool> DeleteAsync(DbConnection connection, T entry, long position, CancellationToken cancellationToken)
+    protected async Task<bool> DeleteAsync(DbConnection connection, T entry, CancellationToken cancellationToken)
     {
         if (await connection.ExecuteAsync($"DELETE FROM {table} WHERE id = @Id AND version = @Version", new { entry.Id, entry.Version }, cancellationToken) == 0)
             return false;
         await connection.ExecuteAsync(
-            $"""
-            DELETE FROM directory_members WHERE group_id = @Id OR user_id = @Id;
-            {database.Dialect.DeleteSome("directory_deletions", "id", "deleted_at", "clock_timestamp() - @keepFor")};
-            INSERT INTO directory_deletions (id, version, deleted_at) VALUES (@Id, @position, clock_timestamp())
-            """,
-            new { entry.Id, position, keepFor = DirectoryPosition.KeepRemovalsFor }, cancellationToken);
+            "DELETE FROM directory_members WHERE group_id = @Id OR user_id = @Id", new { entry.Id }, cancellationToken);
         return true;
     }
 

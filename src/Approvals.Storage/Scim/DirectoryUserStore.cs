@@ -69,9 +69,9 @@ internal sealed class DirectoryUserStore(SqlDatabase database) : DirectoryTable<
     public Task<DirectoryWrite<DirectoryUser>> DeprovisionAsync(DirectoryUser user, CancellationToken cancellationToken) => Database.Requests.TransactionAsync(
         async connection =>
         {
-            var position = await BeginChangeAsync(connection, cancellationToken);
+            await BeginChangeAsync(connection, cancellationToken);
             var removals = await DirectoryChanges.RemovalsAsync(connection, "user_id", user.Id, cancellationToken);
-            if (!await DeleteAsync(connection, user, position, cancellationToken))
+            if (!await DeleteAsync(connection, user, cancellationToken))
                 return new DirectoryWrite<DirectoryUser>(null, DirectoryConflict.Changed);
             var person = (await people.ReadAsync(connection, [user.PersonId], cancellationToken)).SingleOrDefault();
             var signedOut = person is null ? [] : await DeactivateAsync(connection, person, cancellationToken);

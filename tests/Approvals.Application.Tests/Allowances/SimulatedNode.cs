@@ -57,7 +57,7 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
         var factClock = new DatabaseClock(stopped);
         factClock.Observe(database.Now, stopped.GetTimestamp());
         var admissions = new AdmissionService(
-            this, people, new NoKnownPeople(), new RequestDefaults(), new AdmissionOptions(), clock: factClock);
+            people, new NoKnownPeople(), new RequestDefaults(), new AdmissionOptions(), clock: factClock);
         Previews = new CreatePreviewService(this, admissions, allowances, minimum, TimeProvider.System);
         creates = new CreateApprovalHandler(
             this, this, admissions, limit!, new InFlightRequests(),

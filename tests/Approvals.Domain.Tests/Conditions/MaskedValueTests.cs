@@ -86,7 +86,6 @@ public sealed class MaskedValueTests
             + $"'stages':[{{'name':'DBA','mandatory':true,'when':{StartsWith("prod")},'rules':[{{'from':['user:dba']}}]}}]");
 
         AutomaticDecision.Of(request).ShouldBeNull();
-        request.HasStricterAutoApproval().ShouldBeTrue();
         StageRoutingView.Of(request)!.Single().Explanation.ShouldEndWith("because masked / change / after / url is masked or omitted.");
     }
 

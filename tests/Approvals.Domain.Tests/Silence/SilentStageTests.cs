@@ -60,14 +60,6 @@ public sealed class SilentStageTests
     }
 
     [Fact]
-    public void Older_node_prevents_only_the_opening_of_a_stage()
-    {
-        var older = Knowing(Present(Ann, Bob) with { HasOlderNode = true });
-        ShouldTimeOutWith(Given(Requested(Consent(Lead, Cfo)), older), SilenceObstacle.OlderNode);
-        ShouldTimeOutWith(Given(Requested(Consent(Lead, Cfo)), older, Approved(Ann)), null);
-    }
-
-    [Fact]
     public void No_stage_passes_by_silence_while_a_mandatory_stage_is_incomplete()
     {
         var mandatory = Cfo with { IsMandatory = true };

@@ -169,22 +169,6 @@ public sealed class InvitationTests
 
     [Fact]
     [Trait("Tier", "Exhaustive")]
-    public async Task Nobody_is_invited_while_an_older_node_runs_and_none_can_start_afterward()
-    {
-        await using var site = await StartAsync("postgres");
-        await site.SqlAsync($"""
-            INSERT INTO cluster_nodes (id, state, version, started_at, heartbeat_at, armed, akka_address, akka_uid)
-            VALUES ('older', 'up', '0.1.0', now(), now() + interval '1 hour', 0, 'akka.tcp://approvals@127.0.0.1:{Ports.Free()}', 1)
-            """);
-        Task<Browser.Support.BrowserResponse> InviteAsync() => site.CallAsync(Operator, HttpMethod.Post, "/api/invitations", new { name = Bob });
-        (await InviteAsync()).Status.ShouldBe(503);
-        await site.SqlAsync("DELETE FROM cluster_nodes WHERE id = 'older'");
-        await Eventually.Async(async () => (await InviteAsync()).Status == 201);
-        (await site.SqlAsync("SELECT max(compatible_from) FROM schema_migrations")).ShouldBe(32);
-    }
-
-    [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Disabled_local_accounts_accept_no_invitation_link_or_password()
     {
         await using var site = await StartAsync("sqlite", ("Auth:Local:Enabled", "false"));

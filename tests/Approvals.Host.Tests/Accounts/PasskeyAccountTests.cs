@@ -1,5 +1,4 @@
 using Approvals.Application.Accounts;
-using Approvals.Application.Cluster;
 using Approvals.Domain.Json;
 using Approvals.Domain.Principals;
 using Approvals.Host.Operations.Commands;
@@ -200,22 +199,6 @@ public sealed class PasskeyAccountTests
 
         (await site.SqlAsync("SELECT string_agg(name, ',') FROM local_accounts WHERE password_id IS NULL")).ShouldBe("user:" + Bob);
         (await site.SqlAsync("SELECT count(*) FROM account_changes WHERE coalesce(exact_type, type) LIKE 'passkey%'")).ShouldBe(0L);
-    }
-
-    [Fact]
-    public async Task No_passkey_is_added_while_an_older_node_is_up()
-    {
-        await using var site = await StartAsync("postgres");
-        var bob = await JoinAsync(site, Bob);
-        await site.SqlAsync(
-            $"""
-            INSERT INTO cluster_nodes (id, state, version, schema_version, started_at, heartbeat_at, armed, akka_address, akka_uid)
-            VALUES ('older', 'up', '0.4.0', 47, now(), now() + interval '1 hour', 0, 'akka.tcp://approvals@127.0.0.1:{Ports.Free()}', 1)
-            """);
-
-        await Should.ThrowAsync<OlderVersionException>(() => bob.AddAsync("key1"));
-
-        (await bob.TryPasswordAsync(Password)).ShouldBe(303);
     }
 
     [Fact]

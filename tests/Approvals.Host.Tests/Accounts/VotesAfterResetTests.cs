@@ -82,23 +82,6 @@ public sealed class VotesAfterResetTests
             (long)(await site.SqlAsync($"SELECT count(*) FROM approval_notifications WHERE {condition}"))!;
     }
 
-    [Fact]
-    [Trait("Tier", "Exhaustive")]
-    public async Task Marked_vote_waits_for_older_nodes_to_stop()
-    {
-        await using var site = await StartAsync("postgres");
-        (await site.JoinAsync(Bob)).Dispose();
-        var older = await site.AskAsync($"user:{Bob}");
-        using var bob = await site.JoinAsync(Bob);
-        await site.SqlAsync($"""
-            INSERT INTO cluster_nodes (id, state, version, schema_version, started_at, heartbeat_at, armed, akka_address, akka_uid)
-            VALUES ('older', 'up', '0.2.0', 35, now(), now() + interval '1 hour', 0, 'akka.tcp://approvals@127.0.0.1:{Ports.Free()}', 1)
-            """);
-        (await bob.CallAsync(HttpMethod.Post, older + "/approve")).Status.ShouldBe(503);
-        await site.SqlAsync("DELETE FROM cluster_nodes WHERE id = 'older'");
-        await Eventually.Async(async () => (await bob.CallAsync(HttpMethod.Post, older + "/approve")).Status == 200);
-    }
-
     private static async Task<string> AskUnderPolicyAsync(LocalSite site, string policy, params string[] approvers)
     {
         var document = new { approvers, redeemCauses = (string[])["votes"] };

@@ -160,25 +160,6 @@ public sealed class RedeemTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemT
     }
 
     [Fact]
-    public async Task Policy_with_redeemCauses_is_not_saved_while_a_node_that_would_ignore_the_field_is_running()
-    {
-        var database = await PreparedDatabase.OnPostgresAsync();
-        await using var service = new Service("postgres", database);
-        _ = service.Client;
-        await PostgresServer.ExecuteAsync(database, $"""
-            INSERT INTO cluster_nodes (id, state, version, started_at, heartbeat_at, armed, akka_address, akka_uid, schema_version)
-            VALUES ('older', 'up', '0.1.0', now(), now() + interval '1 hour', 0, 'akka.tcp://approvals@127.0.0.1:{Ports.Free()}', 1, 28)
-            """);
-        Task<Reply> PutAsync(string[]? redeemCauses) => service.SendAsync(Root, HttpMethod.Put, "/api/policies/mixed", new { audiences = Document.Audiences, redeemCauses });
-
-        (await PutAsync(["votes"])).Expect(503);
-        (await PutAsync(null)).Expect(201);
-
-        await PostgresServer.ExecuteAsync(database, "DELETE FROM cluster_nodes WHERE id = 'older'");
-        await Eventually.Async(async () => (await PutAsync(["votes"])).Status == 200, because: "the older node still blocks the policy");
-    }
-
-    [Fact]
     public async Task Discovery_document_has_what_OpenID_Connect_requires_below_the_path_of_PublicUrl()
     {
         using var answer = await nodes.One.Client.GetAsync("/gate/.well-known/openid-configuration");

@@ -125,7 +125,6 @@ public sealed class StarterTests
         (await site.CallAsync(outsider, HttpMethod.Get, path)).Status.ShouldBe(404);
         (await site.CallAsync(outsider, HttpMethod.Get, "/api/approvals/pending")).Text.ShouldNotContain(IdOf(created));
         (await site.CallAsync(Ann, HttpMethod.Get, "/api/approvals/pending?mine=true")).Text.ShouldNotContain(IdOf(created));
-        (await site.SqlAsync("SELECT count(*) FROM schema_migrations WHERE compatible_from > 47")).ShouldBe(0L);
     }
 
     [Fact]
@@ -198,7 +197,6 @@ public sealed class StarterTests
 
         ShouldBeProblem(await SetLoginsAsync(site, AnnName, Login, "bob@example.com"), 409, "name-taken");
         ShouldBeProblem(await SetLoginsAsync(site, AnnName, "cy"), 409, "name-taken");
-        (await site.SqlAsync("SELECT count(*) FROM schema_migrations WHERE compatible_from > 47")).ShouldBe(0L);
         (await SetLoginsAsync(site, "cy", "octocat")).Status.ShouldBe(200);
         ShouldBeProblem(await SetLoginsAsync(site, AnnName, "Octocat"), 409, "name-taken");
         (await SetLoginsAsync(site, "cy", "octocat")).Status.ShouldBe(200);
@@ -208,27 +206,6 @@ public sealed class StarterTests
         (await LoginsAsync(site, "cy")).ShouldBe(["octocat"]);
         (await LoginsAsync(site, AnnName)).ShouldBeEmpty();
         (await site.SqlAsync("SELECT count(*) FROM admin_log WHERE type = 'person.updated'")).ShouldBe(1L);
-    }
-
-    [Fact]
-    public async Task Login_is_not_given_while_an_older_node_runs_but_starters_are_accepted()
-    {
-        await using var site = await StartWithPeopleAsync("postgres");
-        await PutPolicyAsync(site, new { approvers = Team });
-        await site.SqlAsync($"""
-            INSERT INTO cluster_nodes (id, state, version, started_at, heartbeat_at, armed, akka_address, akka_uid, schema_version)
-            VALUES ('older', 'up', '0.4.0', now(), now() + interval '1 hour', 0, 'akka.tcp://approvals@127.0.0.1:{Ports.Free()}', 1, 47)
-            """);
-
-        (await SetLoginsAsync(site, AnnName, Login)).Status.ShouldBe(503);
-        var created = await CreateAsync(site, "octocat", "bob");
-
-        // Version 0.4.0 excludes the users in starterNames, and ignores the other two fields.
-        var stored = await site.SqlAsync($"SELECT request::json ->> 'starterNames' FROM approval_requests WHERE id = '{IdOf(created)}'");
-        $"{stored}".ShouldContain("user:bob@example.com");
-        await site.SqlAsync("DELETE FROM cluster_nodes WHERE id = 'older'");
-        await Eventually.Async(async () => (await SetLoginsAsync(site, AnnName, Login)).Status == 200);
-        (await site.SqlAsync("SELECT max(compatible_from) FROM schema_migrations")).ShouldBe(48);
     }
 
     [MatrixTheory]

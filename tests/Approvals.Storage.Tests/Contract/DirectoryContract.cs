@@ -147,18 +147,6 @@ public abstract class DirectoryContract : JournalContract
     }
 
     [Fact]
-    public async Task Changes_are_recorded_for_older_nodes_that_read_them_by_position()
-    {
-        var (ann, bob) = (await AddUserAsync("ann"), await AddUserAsync("bob"));
-        var group = await ChangeAsync(await AddGroupAsync("sales"), MemberChange.None.Add([ann.Id, bob.Id]));
-        await ChangeAsync(group, MemberChange.None.Remove([ann.Id]));
-        await Users.DeprovisionAsync(bob, default);
-
-        (await Database.QueryAsync($"SELECT user_id FROM directory_members WHERE removed_at IS NOT NULL AND version > {group.Version}")).Single()[0]!.ToString().ShouldBe(ann.Id.ToString());
-        (await Database.QueryAsync($"SELECT id FROM directory_deletions WHERE version > {group.Version}")).Single()[0]!.ToString().ShouldBe(bob.Id.ToString());
-    }
-
-    [Fact]
     public async Task Changes_at_the_same_time_get_different_positions()
     {
         var group = await AddGroupAsync("sales");

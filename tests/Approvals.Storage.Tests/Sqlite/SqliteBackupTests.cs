@@ -82,7 +82,6 @@ public sealed class SqliteBackupTests : IAsyncLifetime
 
         await using var restored = await file.OpenAsync();
         (await restored.GetRequiredService<IFreezeStore>().LoadAsync(default)).All.ShouldHaveSingleItem().Id.ShouldBe(current);
-        (await file.QueryAsync("SELECT compatible_from FROM schema_migrations WHERE version = 52"))[0][0].ShouldBe(52L);
     }
 
     [Fact]

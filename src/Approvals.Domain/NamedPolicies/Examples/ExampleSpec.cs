@@ -28,7 +28,4 @@ public sealed record ExampleSpec([property: Required] string? Name)
 
     [Required]
     public ExpectationSpec? Expect { get; init; }
-
-    /// <summary>True if the example has a field that version 0.4.0 does not know.</summary>
-    public bool UsesFacts() => At is not null || Initiator is not null || Votes is not null;
 }
