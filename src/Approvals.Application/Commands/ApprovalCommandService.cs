@@ -19,8 +19,8 @@ namespace Approvals.Application.Commands;
 /// <remarks>All methods throw what <see cref="IApprovalGateway.AskAsync"/> throws, unless they say otherwise.</remarks>
 public sealed class ApprovalCommandService(
     IApprovalGateway gateway, IApprovalReader reader, CommandResolver resolver, CommandSchemaGuard schema, WaitingRequestApprover waiting,
-    IDeliveryLog deliveries, OperatorCommandSender operators, RequestNoticeReader notices, FreezeCache? freezes = null,
-    AllowanceWithdrawal? withdrawal = null, DatabaseClock? clock = null)
+    IDeliveryLog deliveries, OperatorCommandSender operators, RequestNoticeReader notices, FreezeCache freezes,
+    AllowanceWithdrawal withdrawal, DatabaseClock clock)
 {
     /// <summary>Sends any command on an existing approval. The approval's entity checks the caller's permissions.</summary>
     /// <returns>Without the approval if the caller may not see it.</returns>
@@ -73,7 +73,7 @@ public sealed class ApprovalCommandService(
         if (command is not ApprovalCommand.CastVote { Verdict: Verdict.Approve } vote)
             return false;
         var current = await notices.ReadAsync(shown.Current, vote.Caller, cancellationToken);
-        return NoticeKeys.IsOutdated(shown.Keys, shown.Current, current, clock?.HoldOf(shown.Current));
+        return NoticeKeys.IsOutdated(shown.Keys, shown.Current, current, clock.HoldOf(shown.Current));
     }
 
     private Task<CommandResult> DispatchAsync(Guid id, ApprovalCommand command, CancellationToken cancellationToken)
@@ -92,7 +92,7 @@ public sealed class ApprovalCommandService(
 
         if (result.Approval is Approval.Pending)
             return result.WithHold(freezes);
-        if (withdrawal is not null && command is ApprovalCommand.EndAllowance or ApprovalCommand.Revoke or ApprovalCommand.Erase)
+        if (command is ApprovalCommand.EndAllowance or ApprovalCommand.Revoke or ApprovalCommand.Erase)
             await withdrawal.ReturnRequestsAsync(result, CancellationToken.None);
 
         var isAccepted = result.Refusal is null;

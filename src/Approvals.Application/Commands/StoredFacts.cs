@@ -36,9 +36,9 @@ internal static class StoredFacts
     public static bool MayBeSuperseded(this CommandResult result) => result.Approval is { } approval && GroupKey.MayApplyTo(approval);
 
     /// <summary>The cache is enough for a pending request, because its hold is only displayed.</summary>
-    public static CommandResult WithHold(this CommandResult result, FreezeCache? freezes)
+    public static CommandResult WithHold(this CommandResult result, FreezeCache freezes)
     {
-        if (freezes is null || freezes.Current.All.Count == 0 || result.Approval is not Approval.Pending pending)
+        if (freezes.Current.All.Count == 0 || result.Approval is not Approval.Pending pending)
             return result;
         return result with { Approval = pending.Under(freezes.Current) };
     }

@@ -16,7 +16,7 @@ namespace Approvals.Application.Creation;
 /// </remarks>
 public sealed class CreateApprovalHandler(
     IApprovalGateway gateway, ICurrentPolicies policies, AdmissionService admissions, CreateLimit limit, InFlightRequests inFlight, AgentGuard agents,
-    AllowanceService allowances, IdempotentRetries retries, MinimumPolicy minimum, CreationOrder order, FreezeCache? freezes = null)
+    AllowanceService allowances, IdempotentRetries retries, MinimumPolicy minimum, CreationOrder order, FreezeCache freezes)
 {
     /// <summary>An entity fails its command at the fifth rejected write in a row, so a create that keeps losing to policy changes needs a new entity before that.</summary>
     private const int MaxAttemptsPerId = 3;

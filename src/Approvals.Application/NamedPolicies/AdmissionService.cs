@@ -11,8 +11,8 @@ namespace Approvals.Application.NamedPolicies;
 /// <summary>Validates a create request and applies the named policies to it.</summary>
 public sealed class AdmissionService(
     PersonDirectory people, IKnownPeopleStore credentials, RequestDefaults defaults, AdmissionOptions options,
-    NewInstallationDefaults? installation = null, ApproverDirectory? approvers = null,
-    NamesakeFinder? namesakes = null, DatabaseClock? clock = null, ICurrentGroups? memberships = null)
+    NewInstallationDefaults installation, ApproverDirectory approvers, NamesakeFinder namesakes, DatabaseClock clock,
+    ICurrentGroups memberships)
 {
     private readonly StarterLookup lookup = new(people, credentials, namesakes);
     private readonly FactLookup facts = new(clock, memberships);
@@ -26,10 +26,8 @@ public sealed class AdmissionService(
     public async ValueTask<Admission> AdmitAsync(CreateApprovalRequest draft, Starters starters, PolicySet policies, CancellationToken cancellationToken)
     {
         var caller = await WithKnownGroupsAsync(starters.Requester, policies, cancellationToken).ConfigureAwait(false);
-        var effective = installation is null
-            ? defaults
-            : await installation.ApplyToAsync(defaults, cancellationToken).ConfigureAwait(false);
-        if (approvers is not null && policies.HasFallback && Admission.PolicyFor(draft, caller, policies) is { HasFallback: true } policy)
+        var effective = await installation.ApplyToAsync(defaults, cancellationToken).ConfigureAwait(false);
+        if (policies.HasFallback && Admission.PolicyFor(draft, caller, policies) is { HasFallback: true } policy)
         {
             var known = await approvers.ReadAsync(policy, draft.Context, starters, cancellationToken).ConfigureAwait(false);
             starters = starters with { Approvers = known };

@@ -9,16 +9,15 @@ using Approvals.Domain.Requests;
 namespace Approvals.Application.NamedPolicies;
 
 /// <summary>Finds the facts that the conditions of a new request read.</summary>
-internal sealed class FactLookup(DatabaseClock? clock, ICurrentGroups? memberships)
+internal sealed class FactLookup(DatabaseClock clock, ICurrentGroups memberships)
 {
     /// <summary>Keeps the facts that a trial supplies in <see cref="Starters.Facts"/>, and adds only a missing time.</summary>
     /// <exception cref="JournalUnavailableException">The database is unavailable.</exception>
     public async Task<CreationFacts> FindAsync(RequestTerms terms, Starters starters, CancellationToken cancellationToken)
     {
         var facts = starters.Facts ?? new CreationFacts(At: null, await FindInitiatorAsync(terms, starters, cancellationToken));
-        if (clock is { IsKnown: false })
-            throw new JournalUnavailableException("The database time is not available yet. Try again shortly.");
-        return facts with { At = facts.At ?? clock?.Now };
+        var now = clock.RequireNow();
+        return facts with { At = facts.At ?? now };
     }
 
     private async Task<InitiatorFacts?> FindInitiatorAsync(RequestTerms terms, Starters starters, CancellationToken cancellationToken)
@@ -36,6 +35,6 @@ internal sealed class FactLookup(DatabaseClock? clock, ICurrentGroups? membershi
         // A personal token repeats the groups of a sign-in that can be much older.
         if (caller is { Self.IsUser: true, ShownGroups: ShownGroups.All, IsUnconfirmed: false })
             return caller.Groups;
-        return memberships is null ? null : await memberships.FindGroupsAsync(user, cancellationToken);
+        return await memberships.FindGroupsAsync(user, cancellationToken);
     }
 }

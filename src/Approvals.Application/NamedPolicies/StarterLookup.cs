@@ -6,7 +6,7 @@ using Approvals.Domain.Requests;
 namespace Approvals.Application.NamedPolicies;
 
 /// <summary>Finds the people who started a run, so that they are excluded from voting under all of their names.</summary>
-internal sealed class StarterLookup(PersonDirectory people, IKnownPeopleStore credentials, NamesakeFinder? namesakes)
+internal sealed class StarterLookup(PersonDirectory people, IKnownPeopleStore credentials, NamesakeFinder namesakes)
 {
     public async ValueTask<Starters> FindAsync(Caller caller, CreateApprovalRequest draft, CancellationToken cancellationToken)
     {
@@ -70,7 +70,7 @@ internal sealed class StarterLookup(PersonDirectory people, IKnownPeopleStore cr
         List<Principal> owners = [];
         if (await people.FindLoginOwnerAsync(login, cancellationToken) is { } owner)
             owners.Add(owner);
-        if (includesNamesakes && namesakes is not null)
+        if (includesNamesakes)
             owners.AddRange(await namesakes.FindAsync(login, cancellationToken));
         return owners;
     }

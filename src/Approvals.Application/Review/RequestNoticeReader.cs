@@ -13,7 +13,7 @@ namespace Approvals.Application.Review;
 /// <see cref="Journal.JournalUnavailableException"/> if the database is unavailable.
 /// </summary>
 public sealed class RequestNoticeReader(
-    IRelatedRequests requests, IDisplayNames displayNames, ShippedChangesReader changes, IStartGroups? groups = null)
+    IRelatedRequests requests, IDisplayNames displayNames, ShippedChangesReader changes, IStartGroups groups)
 {
     /// <param name="reader">Null for a reader who may see no other request.</param>
     public Task<IReadOnlyList<RequestNotice>> ReadAsync(Approval approval, Caller? reader, CancellationToken cancellationToken)
@@ -60,7 +60,7 @@ public sealed class RequestNoticeReader(
         var namedAt = quoted.Select(other => other.CreatedAt).Append(approval.CreatedAt).Min();
         var fullNames = await displayNames.TryFindAsync(named, namedAt, token);
         var names = ShownNames.WholeOf(named, fullNames);
-        var group = groups is null ? null : await groups.FindAsync(approval, token);
+        var group = await groups.FindAsync(approval, token);
         var order = OrderNotices.Of(approval with { Group = group });
         var shipped = (await changes.ReadAsync(approval, token))?.Notices ?? [];
         return [.. restore, .. shipped, .. order, .. notices.List(departed, names, token), .. remarks.List(names)];

@@ -9,6 +9,7 @@ using Approvals.Application.Journal;
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.People;
 using Approvals.Application.Reading;
+using Approvals.Application.Setup;
 using Approvals.Application.Starting;
 using Approvals.Application.Statistics;
 using Approvals.Application.Timers;
@@ -51,19 +52,24 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
         var allowances = new AllowanceService(this, this, this, this, people, minimum);
         var waiting = new WaitingRequestApprover(this, allowances, this, this, this);
         var clock = new DatabaseClock(TimeProvider.System);
+        var freezes = new FreezeCache(new NoFreezes());
         approvals = new ApprovalCommandService(
-            this, this, new CommandResolver(people, minimum), new CommandSchemaGuard(this, this), waiting, null!, null!, null!);
+            this, this, new CommandResolver(people, minimum), new CommandSchemaGuard(this, this), waiting, null!, null!, null!, freezes,
+            new AllowanceWithdrawal(new NoFreezes(), this), clock);
         var stopped = new FakeTimeProvider();
         var factClock = new DatabaseClock(stopped);
         factClock.Observe(database.Now, stopped.GetTimestamp());
+        var members = new NoMembers();
         var admissions = new AdmissionService(
-            people, new NoKnownPeople(), new RequestDefaults(), new AdmissionOptions(), clock: factClock);
+            people, new NoKnownPeople(), new RequestDefaults(), new AdmissionOptions(),
+            new NewInstallationDefaults(new NewInstallation(), channels: null),
+            new ApproverDirectory(members, managers: null!, departures: null!, people), new NamesakeFinder(members), factClock, members);
         Previews = new CreatePreviewService(this, admissions, allowances, minimum, TimeProvider.System);
         creates = new CreateApprovalHandler(
             this, this, admissions, limit!, new InFlightRequests(),
             new AgentGuard(null!, null!, allowances, this, TimeProvider.System), allowances,
-            new IdempotentRetries(this, this, collected!, new StartCheck(clock, new FreezeCache(store: null!))), minimum,
-            new CreationOrder(this, superseded: null!));
+            new IdempotentRetries(this, this, collected!, new StartCheck(clock, freezes)), minimum,
+            new CreationOrder(this, superseded: null!), freezes);
     }
 
     public CreatePreviewService Previews { get; }

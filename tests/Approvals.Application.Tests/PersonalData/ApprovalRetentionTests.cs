@@ -80,7 +80,7 @@ public sealed class ApprovalRetentionTests
     {
         var day = TimeSpan.FromDays(1);
         var options = new RetentionOptions { Approvals = [new(DecidedAs.Automatic, day), new(DecidedAs.Rejected, day)] };
-        var commands = new ApprovalCommandService(history, null!, null!, null!, null!, history, null!, null!);
+        var commands = new ApprovalCommandService(history, null!, null!, null!, null!, history, null!, null!, null!, null!, null!);
         return new(history, commands, new FirstShard(), options, null!, null!, new NoPauses(), NullLogger<ApprovalRetention>.Instance);
     }
 

@@ -74,7 +74,7 @@ public sealed class OlderNodeCompletenessTests
         var reader = DispatchProxy.Create<IApprovalReader, ApprovedRequestReader>();
         var resolver = new CommandResolver(people: null!, MinimumPolicy.None);
         var schema = new CommandSchemaGuard(reader, older);
-        var service = new ApprovalCommandService(null!, reader, resolver, schema, null!, null!, null!, null!);
+        var service = new ApprovalCommandService(null!, reader, resolver, schema, null!, null!, null!, null!, null!, null!, null!);
         await service.SendAsync(OwnId, command, CancellationToken.None);
     }
 

@@ -18,6 +18,7 @@ using Approvals.Application.People;
 using Approvals.Application.Preferences;
 using Approvals.Application.Reading;
 using Approvals.Application.Review;
+using Approvals.Application.Setup;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Host.Tests.Support;
@@ -65,8 +66,9 @@ public sealed class ApiHost : IDisposable
         builder.Services.AddApi().AddMcp();
         builder.Services.AddSingleton<IKeyCreators, NoKeyCreators>();
         builder.Services.AddSingleton(new ApproverDirectory(members: null!, managers: null!, departures: null!, persons: null!));
-        builder.Services.AddSingleton(new NamesakeFinder(members: null!));
-        builder.Services.AddSingleton(new RequestNoticeReader(requests: null!, displayNames: null!, changes: null!));
+        builder.Services.AddSingleton(new NamesakeFinder(new NoMembers()));
+        builder.Services.AddSingleton(new NewInstallationDefaults(new NewInstallation(), channels: null));
+        builder.Services.AddSingleton(new RequestNoticeReader(requests: null!, displayNames: null!, changes: null!, groups: null!));
         builder.Services.Configure<OpenApiOptions>("v1", options => options.AddDocumentTransformer((_, _, _) =>
         {
             Interlocked.Increment(ref generatedDocuments);

@@ -3,9 +3,9 @@ using Approvals.Application.Holds;
 using Approvals.Domain;
 using Approvals.Domain.Holds;
 
-namespace Approvals.Host.Tests.Api.Support;
+namespace Approvals.Testing;
 
-internal sealed class NoFreezes : IFreezeStore, IReadyRequests
+public sealed class NoFreezes : IFreezeStore, IReadyRequests
 {
     public Task<FreezeSet> LoadAsync(CancellationToken cancellationToken) => Task.FromResult(FreezeSet.None);
 
