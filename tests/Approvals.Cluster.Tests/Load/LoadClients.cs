@@ -18,7 +18,7 @@ internal sealed class LoadClients
     /// </param>
     public LoadClients(
         Recorder recorder, Func<Endpoint> chooseEndpoint, int clients, int seed, int approvals = 48, bool areHasty = false,
-        string company = "example.com", int deadlineClients = 0, int policyClients = 0)
+        string company = "example.com", int deadlineClients = 0, int policyClients = 0, bool hasOlderNodes = false)
     {
         Waiters = new Waiters(recorder, chooseEndpoint);
         var users = new LoadUsers(recorder, company);
@@ -42,7 +42,10 @@ internal sealed class LoadClients
 
         if (policyClients == 0)
             return;
-        var order = new OrderClient(users, new RecordingClient(recorder, chooseEndpoint, Random.Shared), stop.Token);
+        var order = new OrderClient(users, new RecordingClient(recorder, chooseEndpoint, Random.Shared), stop.Token)
+        {
+            ReleasesOwnRuns = !hasOlderNodes,
+        };
         this.clients.Add(AfterAsync(signedIn, order.RunAsync));
     }
 

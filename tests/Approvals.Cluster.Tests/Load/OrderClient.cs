@@ -13,6 +13,9 @@ internal sealed class OrderClient(LoadUsers users, RecordingClient client, Cance
     private int labels;
     private int releases;
 
+    /// <summary>False beside version 0.6.0, which releases a run only through a waiting approval.</summary>
+    public bool ReleasesOwnRuns { get; init; }
+
     public async Task RunAsync()
     {
         try
@@ -63,7 +66,7 @@ internal sealed class OrderClient(LoadUsers users, RecordingClient client, Cance
             if (!ended.ContainsKey(running))
                 continue;
             // Every second release goes through the dead run's own request.
-            var isOwn = Interlocked.Increment(ref releases) % 2 == 0;
+            var isOwn = ReleasesOwnRuns && Interlocked.Increment(ref releases) % 2 == 0;
             var release = On(Verb.ReleaseRun, isOwn ? new Deployment(running, users.Operator) : deployment, "release");
             await SendAsync(release with { Argument = running.ToString(), Body = new { running, reason = "It has ended" } });
         }
