@@ -1,5 +1,4 @@
 using Approvals.Application.Journal;
-using Approvals.Storage.Backups;
 using Approvals.Storage.Postgres;
 using Microsoft.Extensions.DependencyInjection;
 

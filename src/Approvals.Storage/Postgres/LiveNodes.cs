@@ -1,6 +1,4 @@
-using Approvals.Storage.Postgres;
-
-namespace Approvals.Storage.Backups;
+namespace Approvals.Storage.Postgres;
 
 /// <summary>Finds the nodes that use a database. A backup or a crash leaves recent heartbeats too, so only a new one counts.</summary>
 internal static class LiveNodes
