@@ -36,7 +36,7 @@ internal sealed class DatabaseUpgrade(IServiceProvider services, CommandContext 
             await context.Output.WriteLineAsync($"Rebuilding the {name}. If you interrupt this, the server continues in the background.");
             await context.Output.WriteLineAsync(await FinishAsync(rebuild, cancellationToken)
                 ? $"{name} rebuilt"
-                : $"{name} is incomplete. The server finishes it after the older nodes have stopped.");
+                : $"{name} is incomplete. The server finishes it in the background, when no older node is running.");
         }
 
         if (!hadWork)
