@@ -41,6 +41,7 @@ public sealed class HttpCommands(ApprovalCommandService approvals, CreateApprova
             Key = request.Key,
             UntilCollected = request.UntilCollected,
             Continues = request.Continues,
+            Enclosing = request.Enclosing,
             Quota = quota,
             Agent = identity?.Agent,
             ApiKeyId = identity?.KeyId,

@@ -12,6 +12,9 @@ public sealed record CreateRequest(HttpContext Context, CreateApprovalRequest Dr
     /// <inheritdoc cref="Application.Creation.CreateApprovalCommand.Continues"/>
     public Guid? Continues { get; init; }
 
+    /// <inheritdoc cref="Application.Creation.CreateApprovalCommand.Enclosing"/>
+    public IReadOnlyList<Guid> Enclosing { get; init; } = [];
+
     public static async ValueTask<CreateRequest> BindAsync(HttpContext context)
     {
         // The jobs of one pipeline can clone to different depths, and still make the same request.
@@ -22,6 +25,10 @@ public sealed record CreateRequest(HttpContext Context, CreateApprovalRequest Dr
             query.Fail("untilCollected", "Requires an Idempotency-Key header.");
         var continues = query.Id("continues");
         query.ThrowIfInvalid();
-        return new CreateRequest(context, body.Value, body.Key, untilCollected) { Continues = continues };
+        return new CreateRequest(context, body.Value, body.Key, untilCollected)
+        {
+            Continues = continues,
+            Enclosing = EnclosingApprovalsHeader.Read(context.Request),
+        };
     }
 }

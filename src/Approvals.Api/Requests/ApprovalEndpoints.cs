@@ -27,6 +27,7 @@ internal static class ApprovalEndpoints
             .Accepts<CreateApprovalRequest>(JsonAnswer.ContentType).Produces<ApprovalView>(201).ProducesProblem(ErrorKind.Forbidden, ErrorKind.PolicyViolation, ErrorKind.ExpiredByKey, ErrorKind.Revoked)
             .WithResponseHeader("201", "Location", "The URL of the approval.").WithResponseHeader("200", "Location", "The URL of the approval.")
             .ProducesProblem(ErrorKind.Superseded)
+            .WithHeader(EnclosingApprovalsHeader.Name, EnclosingApprovalsHeader.Description)
             .WithQuery("untilCollected", "If true, the Idempotency-Key returns the same request until its decision is collected. After that, the key creates a new request.")
             .WithQuery("continues", "The ID of this run's previous request. Returns 409 if a newer run has asked.");
         approvals.MapPost("/preview", Preview).WithName("PreviewRequest")

@@ -19,6 +19,9 @@ public sealed record CreateApprovalCommand(Caller Caller, CreateApprovalRequest 
     /// <summary>The latest request of a run that asks again; null for a new run.</summary>
     public Guid? Continues { get; init; }
 
+    /// <summary>The requests under which the caller itself runs.</summary>
+    public IReadOnlyList<Guid> Enclosing { get; init; } = [];
+
     /// <summary>
     /// An alternative to <see cref="Key"/>: a pure function that computes the key from the policy version that admits the request. A refused request has no
     /// such key, so it never finds an earlier approval. Concurrent requests with the same key share one approval.

@@ -71,6 +71,7 @@ public sealed class CreateApprovalHandler(
     /// <summary>Commits an admitted request within the hourly limits of its agent.</summary>
     private async Task<CommandResult> CreateAsync(CreateApprovalCommand command, MintedId minted, ApprovalRequest request, long policyChanges, CancellationToken cancellationToken)
     {
+        request = await order.NestAsync(request, command.Enclosing, cancellationToken);
         if (command.Continues is { } continued && await order.CheckAsync(continued, request, cancellationToken) is { } superseded)
             return await retries.FindAsync(command, minted, cancellationToken) ?? new CommandResult(null, superseded, Changed: false);
 

@@ -8,6 +8,21 @@ namespace Approvals.Application.Creation;
 /// <summary>Gives a new request its place in a concurrency group.</summary>
 public sealed class CreationOrder(IApprovalReader reader, ISupersededRequests superseded)
 {
+    /// <summary>Takes the request out of its group if an enclosing action holds its place there.</summary>
+    internal async ValueTask<ApprovalRequest> NestAsync(
+        ApprovalRequest request, IReadOnlyList<Guid> enclosing, CancellationToken cancellationToken)
+    {
+        if (request.Concurrency is null)
+            return request;
+        foreach (var id in enclosing)
+        {
+            if (await reader.FindAsync(id, cancellationToken) is { } outer && OrderRules.IsPlaceHeldBy(outer, request))
+                return request with { Concurrency = null, SharesConcurrency = false };
+        }
+
+        return request;
+    }
+
     /// <summary>Makes the request the newest, even if the clock has been set back.</summary>
     internal async ValueTask<ApprovalRequest> PlaceAsync(ApprovalRequest request, CancellationToken cancellationToken)
     {

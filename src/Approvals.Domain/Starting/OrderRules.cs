@@ -1,4 +1,5 @@
 using Approvals.Domain.Holds;
+using Approvals.Domain.Requests;
 using Approvals.Domain.Revoking;
 
 namespace Approvals.Domain.Starting;
@@ -9,6 +10,10 @@ public static class OrderRules
     /// <summary>True if the command must be decided with current <see cref="StartFacts"/>.</summary>
     public static bool NeedsFacts(ApprovalCommand command) =>
         command is ApprovalCommand.Start or ApprovalCommand.Redeem or ApprovalCommand.ReportResult or ApprovalCommand.ReleaseRun;
+
+    /// <summary>True if an action that encloses the new request holds its group. The request would otherwise wait for its parent.</summary>
+    public static bool IsPlaceHeldBy(Approval enclosing, ApprovalRequest request) =>
+        enclosing.HoldsGroup() && enclosing.Group!.Key == GroupKey.Of(request);
 
     /// <summary>Records a start, so that no older request of the group starts afterward.</summary>
     /// <param name="holds">True if newer runs must wait for a result.</param>
