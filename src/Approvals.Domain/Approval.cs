@@ -223,7 +223,7 @@ public abstract record Approval
     /// <summary>The run that a start would wait for; null if there is none, or if the request can no longer start.</summary>
     public RunInProgress? RunningBeforeAt(DateTimeOffset now)
     {
-        var isOpen = this is Pending or Decided { Erased: false, Result: null };
+        var isOpen = this is Pending or Decided { Erased: false, CurrentResult: null };
         if (!isOpen || EffectiveStatusAt(now) is not (EffectiveStatus.Pending or EffectiveStatus.Approved))
             return null;
         var run = (this as Decided)?.CollectedBy;
@@ -260,8 +260,8 @@ public abstract record Approval
         public Revocation? Revocation { get; init; }
 
         /// <summary>
-        /// When the action started. It is stored in <c>collected_decisions</c> and not with the state, because versions before 0.6.0 wrote
-        /// only that table.
+        /// When a run claimed the approval. It is stored in <c>collected_decisions</c> and not with the state, because versions before
+        /// 0.6.0 wrote only that table.
         /// </summary>
         public DateTimeOffset? CollectedAt { get; init; }
 
@@ -269,7 +269,22 @@ public abstract record Approval
         public string? CollectedBy { get; init; }
 
         /// <summary>True if nothing shows that the action has started. The requester may still have acted on a read.</summary>
-        public bool IsUnused => CollectedAt is null && Redemptions.Count == 0 && Result is null;
+        public bool IsUnused => AttemptCount == 0 && Redemptions.Count == 0;
+
+        /// <summary>Null before the first start, and if a version before 0.7.0 stored the state.</summary>
+        public Attempt? LatestAttempt { get; init; }
+
+        /// <summary>How many attempts have started. A result without a start shows one.</summary>
+        public int AttemptCount => LatestAttempt?.Number ?? (CollectedAt is null && Result is null ? 0 : 1);
+
+        /// <summary>When the latest attempt started, with or without a claim; null if no start was reported.</summary>
+        public DateTimeOffset? StartedAt => LatestAttempt?.StartedAt ?? CollectedAt;
+
+        /// <summary>The result of the latest attempt; null until that attempt reports one, even if an earlier attempt has.</summary>
+        public ReportedResult? CurrentResult => LatestAttempt is { HasResult: false } ? null : Result;
+
+        /// <summary>True if the action has started, but no run has used up the approval.</summary>
+        public bool IsStartedWithoutClaim => LatestAttempt is not null && CollectedAt is null && Redemptions.Count == 0;
 
         /// <summary>
         /// The time of the first incomplete restore after the approval, which may have lost its use or revocation. Only a state that was
@@ -277,7 +292,7 @@ public abstract record Approval
         /// </summary>
         public DateTimeOffset? RestoredAt { get; init; }
 
-        /// <summary>Null until the requester reports how the approved action ended.</summary>
+        /// <summary>The latest result of any attempt; null if there is none. See also <see cref="CurrentResult"/>.</summary>
         public ReportedResult? Result { get; init; }
 
         /// <summary>The earliest of expiration, revocation and restore. Null if there is none, or the request was not approved.</summary>

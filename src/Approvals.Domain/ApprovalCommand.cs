@@ -163,6 +163,10 @@ public abstract record ApprovalCommand
         /// <summary>True for <c>collect</c>, whose released callers cannot wait for another run.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsCollection { get; init; }
+
+        /// <summary>True if the start does not use up the approval, because the caller has said that it may replay the operation.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool LeavesUnclaimed { get; init; }
     }
 
     /// <summary>Frees the concurrency group of a waiting approval from a run that will report no result.</summary>

@@ -214,9 +214,14 @@ public abstract record ApprovalEvent
         public ReasonCode? ReasonCode { get; init; }
     }
 
-    /// <summary>The requester started the approved action.</summary>
+    /// <summary>The requester started the approved action, for the first time or as another attempt.</summary>
     /// <param name="ReportsResult">True if the run said that it will report a result.</param>
-    public sealed record Started(bool ReportsResult) : ApprovalEvent;
+    public sealed record Started(bool ReportsResult) : ApprovalEvent
+    {
+        /// <inheritdoc cref="ApprovalCommand.Start.LeavesUnclaimed"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool LeavesUnclaimed { get; init; }
+    }
 
     /// <summary>Someone freed the concurrency group from this or another run, which had reported no result.</summary>
     /// <param name="Running">The ID of that run's request.</param>

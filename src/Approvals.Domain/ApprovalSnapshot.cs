@@ -110,6 +110,9 @@ public sealed record ApprovalSnapshot
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ReportedResult? Result { get; init; }
 
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Attempt? LatestAttempt { get; init; }
+
     /// <summary>The snapshot of a state, including its remarks.</summary>
     public static ApprovalSnapshot Of(Approval approval) => new()
     {
@@ -145,6 +148,7 @@ public sealed record ApprovalSnapshot
         Allowance = (approval as Approval.Decided)?.Allowance,
         Revocation = (approval as Approval.Decided)?.Revocation,
         Result = (approval as Approval.Decided)?.Result,
+        LatestAttempt = (approval as Approval.Decided)?.LatestAttempt,
     };
 
     /// <summary>The snapshot for a state row whose remarks are stored separately.</summary>
@@ -177,6 +181,7 @@ public sealed record ApprovalSnapshot
                 Allowance = Allowance,
                 Revocation = Revocation,
                 Result = Result,
+                LatestAttempt = LatestAttempt,
             }
             : new Approval.Pending
             {

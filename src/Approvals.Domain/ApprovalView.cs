@@ -232,14 +232,17 @@ public sealed record ApprovalView
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Revocation? Revoked { get; init; }
 
-    /// <summary>When the requester started the action; null if it has not.</summary>
+    /// <summary>When a start used up the approval; null if none has.</summary>
     public required DateTimeOffset? CollectedAt { get; init; }
+
+    /// <summary>How many attempts of the action have started.</summary>
+    public required int Attempts { get; init; }
 
     /// <summary>When an incomplete restore may have lost the use or revocation of this approval. Omitted if there was none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? RestoredAt { get; init; }
 
-    /// <summary>The requester's report of how the approved action ended; null if there is none.</summary>
+    /// <summary>The requester's latest report of how the approved action ended; null if there is none.</summary>
     public required ReportedResult? Result { get; init; }
 
     /// <summary>The audiences for which the requester has exchanged the approval for a token.</summary>
@@ -333,6 +336,7 @@ public sealed record ApprovalView
             ValidUntil = (approval as Approval.Decided)?.ValidUntil,
             Revoked = (approval as Approval.Decided)?.Revocation,
             CollectedAt = (approval as Approval.Decided)?.CollectedAt,
+            Attempts = (approval as Approval.Decided)?.AttemptCount ?? 0,
             RestoredAt = (approval as Approval.Decided)?.RestoredAt,
             Result = (approval as Approval.Decided)?.Result,
             Redeemed = [.. ((approval as Approval.Decided)?.Redemptions ?? []).Select(redemption => redemption.Audience)],

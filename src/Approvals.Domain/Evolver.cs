@@ -67,9 +67,7 @@ public static class Evolver
                 Exemptions = [.. approval!.Exemptions, new Exemption(exempted.By, exempted.Reason, exempted.Freezes, recorded.At)],
             },
             ApprovalEvent.Decided end => Close(Known(approval), end, recorded),
-            ApprovalEvent.Started => Known(approval) is Approval.Decided decided
-                ? decided with { CollectedAt = decided.CollectedAt ?? recorded.At }
-                : approval!,
+            ApprovalEvent.Started started => Known(approval) is Approval.Decided decided ? Start(decided, started, recorded) : approval!,
             ApprovalEvent.RunReleased => Known(approval),
             ApprovalEvent.Redeemed redeemed => Known(approval) is Approval.Decided decided
                 ? decided with { Redemptions = [.. decided.Redemptions, redeemed.Redemption] }
@@ -78,7 +76,7 @@ public static class Evolver
                 ? decided with { Revocation = new Revocation(revoked.By, revoked.Reason, recorded.At) { ReasonCode = revoked.ReasonCode } }
                 : approval!,
             ApprovalEvent.ResultReported report => Known(approval) is Approval.Decided decided
-                ? decided with { Result = new ReportedResult(report.Outcome, report.ExitCode, report.Message, report.Link, recorded.At) }
+                ? Report(decided, report, recorded)
                 : approval!,
             ApprovalEvent.AllowanceUsed used => Allow(Known(approval), allowance => allowance with { Used = [.. allowance.Used, new AllowanceUse(used.By, recorded.Key?.Scope, recorded.At)] }),
             ApprovalEvent.AllowanceEnded ended => Allow(Known(approval), allowance => allowance with { Ended = ended.Reason, Until = recorded.At < allowance.Until ? recorded.At : allowance.Until }),
@@ -231,4 +229,17 @@ public static class Evolver
 
     private static Approval Allow(Approval approval, Func<Allowance, Allowance> change) =>
         approval is Approval.Decided { Allowance: { } allowance } decided ? decided with { Allowance = change(allowance) } : approval;
+
+    private static Approval.Decided Start(Approval.Decided decided, ApprovalEvent.Started started, RecordedEvent recorded) => decided with
+    {
+        CollectedAt = started.LeavesUnclaimed ? decided.CollectedAt : decided.CollectedAt ?? recorded.At,
+        LatestAttempt = Attempt.After(decided, started, recorded),
+    };
+
+    private static Approval.Decided Report(Approval.Decided decided, ApprovalEvent.ResultReported report, RecordedEvent recorded) =>
+        decided with
+        {
+            Result = new ReportedResult(report.Outcome, report.ExitCode, report.Message, report.Link, recorded.At),
+            LatestAttempt = decided.LatestAttempt is { } attempt ? attempt with { HasResult = true } : null,
+        };
 }

@@ -19,6 +19,9 @@ public static class Limits
     /// <summary>Reminders that people ask for. The request itself limits the scheduled ones.</summary>
     public const int Nudges = 200;
 
+    /// <summary>Attempts of the approved action, including the first.</summary>
+    public const int Attempts = 200;
+
     internal static GuardResult? Reached(int count, int most, string what) => count < most
         ? null
         : GuardResult.Refused(RefusalCode.TooMany, $"This request has reached the limit of {most} {what}.");

@@ -46,10 +46,11 @@ internal sealed class ClusterRoute : IDisposable
         // Without the database's time the command would have no valid limit.
         if (!services.Clock.IsKnown && !await TryAsync(services.Reads.ReadAsync(id)))
             return new CommandFailed(id, CommandFailure.NotDone, "The database time is not available yet. No changes were made. Try again shortly.");
+        var avoidsShard = await MayBeMisreadByShardAsync(command);
         var (sentAt, areChanging) = (services.Clock.Now, services.Members.AreChanging);
         var limit = services.Options.TimeLimits.Scale(areChanging ? ShardLimitWhileChanging : ShardLimit);
         var execute = new ExecuteCommand(id, command, Guid.NewGuid(), sentAt + limit) { TraceParent = EntityTraces.Current };
-        if (services.Members.IsOutOfReach(Shard.Of(id)))
+        if (avoidsShard || services.Members.IsOutOfReach(Shard.Of(id)))
             return Count(byStandIn, await AskStandInAsync(execute, sentAt));
         // While members are changing, even a shard of this node can hold messages back, and a timer that is due has no time to wait.
         var isUrgent = areChanging && command is ApprovalCommand.RunDueTimers && services.Active.Find(id) is null;
@@ -86,6 +87,16 @@ internal sealed class ClusterRoute : IDisposable
     }
 
     public void Dispose() => meter.Dispose();
+
+    /// <summary>An entity of the previous release would record no further attempt, and would claim the approval at every start.</summary>
+    private async ValueTask<bool> MayBeMisreadByShardAsync(ApprovalCommand command)
+    {
+        var concernsAttempt = command
+            is ApprovalCommand.Start { ReportsResult: true } or ApprovalCommand.Start { LeavesUnclaimed: true } or ApprovalCommand.ReportResult;
+        if (!concernsAttempt || !services.Members.HasSeveral || services.Older is not { } older)
+            return false;
+        return await older.IsOneRunningAsync(NewFeature.Attempts, CancellationToken.None);
+    }
 
     private async Task<object> AskShardAsync(ExecuteCommand execute)
     {

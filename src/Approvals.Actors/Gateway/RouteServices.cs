@@ -1,6 +1,7 @@
 using Akka.Actor;
 using Approvals.Actors.Cluster;
 using Approvals.Actors.Entities;
+using Approvals.Application.Cluster;
 using Approvals.Application.Timers;
 
 namespace Approvals.Actors.Gateway;
@@ -21,6 +22,9 @@ internal sealed record RouteServices
     public Func<Guid, bool> HasStandIn { get; init; } = _ => true;
 
     public required ClusterMembers Members { get; init; }
+
+    /// <summary>Null if all nodes are known to have this version.</summary>
+    public IOlderVersions? Older { get; init; }
 
     public required StateReads Reads { get; init; }
 

@@ -4,7 +4,8 @@ using Approvals.Http.Binding;
 namespace Approvals.Api.Starting;
 
 /// <param name="ReportsResult">True if the caller will report a result. Until then, newer runs of its concurrency group wait.</param>
-public sealed record StartBody(bool? ReportsResult) : IRequestBody, IOptionalBody
+/// <param name="Claim">If false, the start does not use up the approval, so any process can repeat it. Defaults to true.</param>
+public sealed record StartBody(bool? ReportsResult, bool? Claim) : IRequestBody, IOptionalBody
 {
     public void Check(ValidationErrors errors)
     {

@@ -22,7 +22,7 @@ internal static class StartEndpoints
             .WithResponseHeader("200", DecisionEndpoints.StatusHeader, "The value is approved.")
             .WithResponseHeader("408", "Retry-After", "In seconds.")
             .ProducesProblem(ErrorKind.Forbidden, ErrorKind.StartAwaitsDecision, ErrorKind.StartAwaitsLift, ErrorKind.StartAwaitsRun)
-            .ProducesProblem(ErrorKind.NotApproved, ErrorKind.AlreadyCollected, ErrorKind.Superseded)
+            .ProducesProblem(ErrorKind.NotApproved, ErrorKind.AlreadyCollected, ErrorKind.Superseded, ErrorKind.TooMany)
             .ProducesProblem(ErrorKind.Expired, ErrorKind.StartRevoked, ErrorKind.Erased);
         approvals.MapPost("/{id}/collect", Collect).WithName("Collect")
             .WithSummary("Collects any decision, including a rejection, for a single run of the requester. To guard an action, use start.")

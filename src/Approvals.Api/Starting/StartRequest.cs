@@ -23,7 +23,8 @@ public sealed record StartRequest(HttpContext Context, Guid Id, ApprovalCommand.
         var wait = DecisionRequest.ReadWait(query);
         query.ThrowIfInvalid();
         var body = BodyReader.ParseValid<StartBody>(context, json);
-        return new StartRequest(context, id, CommandOf(context) with { ReportsResult = body.ReportsResult == true }, wait);
+        var command = CommandOf(context) with { ReportsResult = body.ReportsResult == true, LeavesUnclaimed = body.Claim == false };
+        return new StartRequest(context, id, command, wait);
     }
 
     /// <summary>The start of the run that the Idempotency-Key identifies.</summary>

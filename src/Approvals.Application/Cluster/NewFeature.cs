@@ -8,4 +8,7 @@ public enum NewFeature
 
     /// <summary>Releasing a run through its own request, which older versions would accept without any effect.</summary>
     OwnRelease,
+
+    /// <summary>Later attempts and starts without a claim. Older versions read their events, but their entities never write them.</summary>
+    Attempts,
 }

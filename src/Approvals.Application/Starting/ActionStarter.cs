@@ -9,7 +9,7 @@ namespace Approvals.Application.Starting;
 
 /// <summary>Sends starts to the entities, for every entry point. Nothing here waits.</summary>
 /// <remarks>All methods throw what <see cref="IApprovalGateway.AskAsync"/> throws.</remarks>
-public sealed class ActionStarter(IApprovalGateway gateway, IApprovalReader reader, ICollectedDecisions collected)
+public sealed class ActionStarter(IApprovalGateway gateway, IApprovalReader reader, ICollectedDecisions collected, StartCheck check)
 {
     /// <summary>A run for a caller that has sent no key, and therefore cannot repeat its call.</summary>
     public static string NewRun() => Guid.NewGuid().ToString("N");
@@ -24,7 +24,7 @@ public sealed class ActionStarter(IApprovalGateway gateway, IApprovalReader read
             return result with { Approval = null };
         if (result.Refusal is not null)
             return await result.WithStoredFactsAsync(reader, cancellationToken);
-        return result.WithFreezesConfirmed();
+        return command.LeavesUnclaimed ? await CheckRestoreAsync(result, cancellationToken) : result.WithFreezesConfirmed();
     }
 
     /// <summary>Starts an approved action, or collects a rejection or cancellation, so that its idempotency key becomes free.</summary>
@@ -38,5 +38,14 @@ public sealed class ActionStarter(IApprovalGateway gateway, IApprovalReader read
         }
 
         return result with { Refusal = result.Refusal?.WithRevocationAsExpiry() };
+    }
+
+    /// <summary>Only the commit of a claim checks for an incomplete restore that the entity has not seen.</summary>
+    private async Task<CommandResult> CheckRestoreAsync(CommandResult started, CancellationToken cancellationToken)
+    {
+        var current = await started.WithStoredFactsAsync(reader, cancellationToken);
+        if (current.Approval is Approval.Decided { RestoredAt: not null } restored)
+            return current with { Refusal = check.Judge(restored).Refusal };
+        return current.WithFreezesConfirmed();
     }
 }

@@ -114,7 +114,7 @@ public static class ChainVerifier
 
     /// <summary>
     /// No event records a restore, the current freezes, the group, or a start beside version 0.5.0. That version also drops the reason
-    /// codes when it changes a request.
+    /// codes when it changes a request, and version 0.6.0 drops the latest attempt.
     /// </summary>
     private static Approval WithoutUnrecordedFacts(Approval approval)
     {
@@ -125,6 +125,7 @@ public static class ChainVerifier
             Freezes = null,
             Group = null,
             CollectedAt = null,
+            LatestAttempt = null,
             RestoredAt = null,
             Decision = decided.Decision with { ReasonCode = null },
             Revocation = decided.Revocation is { } revocation ? revocation with { ReasonCode = null } : null,

@@ -11,6 +11,9 @@ internal static class ResultRules
     public static GuardResult Report(DecisionContext context, ApprovalCommand.ReportResult command)
     {
         var result = Record(context, command);
+        // An attempt that is still open has received only a late copy of an earlier attempt's report.
+        if (result.Refusal is null && context.Approval is Approval.Decided { CurrentResult: null })
+            return result;
         if (result.Refusal?.Code is null or RefusalCode.AlreadyReported or RefusalCode.Erased)
             OrderRules.EndRun(context);
         return result;
@@ -23,9 +26,19 @@ internal static class ResultRules
         ?? MustBeRequester(context.Approval!, command.Caller)
         ?? Guard.MustHaveRole(command.Caller, Roles.Requester)
         ?? ReportedBefore(context.Approval!, command)
-        ?? Guard.MustMatchVersion(context, command)
+        ?? MustMatchVersion(context, command)
         ?? MustAwaitResult(context.Approval!)
         ?? context.Accept(command, command.Caller, EventOf(command));
+
+    /// <summary>The version from before the start is accepted too, because a collection did not change the version in 0.5.0.</summary>
+    private static GuardResult? MustMatchVersion(DecisionContext context, ApprovalCommand.ReportResult command)
+    {
+        var approval = context.Approval!;
+        var hasJustStarted = approval is Approval.Decided { LatestAttempt: { } attempt } && attempt.Version == approval.Version;
+        if (hasJustStarted && command.IfMatch?.Contains(approval.Version - 1) == true)
+            command = command with { IfMatch = null };
+        return Guard.MustMatchVersion(context, command);
+    }
 
     private static GuardResult? MustNotBeAdministration(Approval approval) => approval.Request.Administration is null
         ? null
@@ -36,7 +49,7 @@ internal static class ResultRules
         : GuardResult.Refused(RefusalCode.Forbidden, "Only the requester can report a result.");
 
     private static GuardResult? ReportedBefore(Approval approval, ApprovalCommand.ReportResult command) =>
-        approval is Approval.Decided { Erased: false, Result: { } result }
+        approval is Approval.Decided { Erased: false, CurrentResult: { } result }
         && result == new ReportedResult(command.Outcome, command.ExitCode, command.Message, command.Link, result.At)
             ? GuardResult.Done
             : null;
@@ -46,7 +59,7 @@ internal static class ResultRules
         Approval.Decided { Erased: true } => GuardResult.Refused(Refusal.Erased),
         Approval.Decided { Decision.Outcome: not Outcome.Approved } decided => GuardResult.Refused(
             RefusalCode.NotApproved, $"The request was {Word(decided.Decision.Outcome)}, so it cannot have a result."),
-        Approval.Decided { Result: { } result } => GuardResult.Refused(
+        Approval.Decided { CurrentResult: { } result } => GuardResult.Refused(
             RefusalCode.AlreadyReported, $"The action was already reported as {Word(result.Outcome)}. A result cannot be changed."),
         Approval.Decided => null,
         _ => GuardResult.Refused(RefusalCode.NotDecided, "The request is still pending. Report a result after it is approved."),

@@ -55,7 +55,8 @@ public sealed record StartGroup(string Key)
     {
         if (Newest?.IsNewerThan(start) == true)
             return this;
-        return this with { Newest = start, NewestOfOtherRun = Newest?.Run == start.Run ? NewestOfOtherRun : Newest };
+        var continuesRun = Newest?.Run == start.Run || Newest?.Id == start.Id;
+        return this with { Newest = start, NewestOfOtherRun = continuesRun ? NewestOfOtherRun : Newest };
     }
 
     private string? RunOf(Approval approval) => Newest?.Id == approval.Id ? Newest.Run : (approval as Approval.Decided)?.CollectedBy;

@@ -1,6 +1,7 @@
 using Approvals.Domain.Holds;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Reporting;
 
 namespace Approvals.Domain.Starting;
 
@@ -14,28 +15,38 @@ public static class StartRules
 
     /// <summary>
     /// The only answer to "may the action start now?". An earlier use makes no difference, except that no newer request supersedes a
-    /// used approval, because the question may be about the run that has used it.
+    /// claimed approval, because the question may be about the run that has claimed it.
     /// </summary>
     /// <param name="now">The database's time.</param>
     public static StartVerdict Judge(Approval approval, StartFacts facts, DateTimeOffset now)
     {
         approval = facts.ApplyTo(approval);
-        return Judge(approval, facts.Freezes, now, approval is Approval.Decided ? approval.SupersededBy() : null);
+        var successor = approval switch
+        {
+            Approval.Decided { IsStartedWithoutClaim: true } => facts.Group?.SuccessorOf(approval, run: null),
+            Approval.Decided => approval.SupersededBy(),
+            _ => null,
+        };
+        return Judge(approval, facts.Freezes, now, successor);
     }
 
     /// <summary>The answer for a start or a collection by one run. A caller who can never start does not wait.</summary>
     public static StartVerdict Judge(Approval approval, StartFacts facts, DateTimeOffset now, ApprovalCommand.Start command)
     {
-        var isTaken = facts.CollectedBy is { } owner && owner != command.Run;
-        var verdict = isTaken ? Judge(approval, facts, now) : JudgeForRun(approval, facts, now, command.Run);
+        var run = RunOf(approval, facts, command);
+        var isTaken = facts.CollectedBy is { } owner && owner != run;
+        var verdict = isTaken ? Judge(approval, facts, now) : JudgeForRun(approval, facts, now, run);
         if (!approval.IsRequester(command.Caller))
             return new StartVerdict.Stop(verdict.Status, NotRequester);
         if (isTaken && verdict is not StartVerdict.Stop)
             return new StartVerdict.Stop(verdict.Status, Refusal.AlreadyCollected);
 
-        if (verdict is StartVerdict.Go && !command.IsCollection && facts.Group?.RunningBeside(command.Run) is { } running)
-            return new StartVerdict.Wait(Refusal.InProgress(approval.Id, running.Id));
-        return verdict;
+        if (verdict is not StartVerdict.Go || command.IsCollection)
+            return verdict;
+
+        // A replay of this request may hold the group under another run.
+        var running = facts.Group?.WithoutHoldOf(approval.Id).RunningBeside(run);
+        return running is null ? verdict : new StartVerdict.Wait(Refusal.InProgress(approval.Id, running.Id));
     }
 
     /// <summary>True if the request has not started, and can start now or after a wait.</summary>
@@ -59,14 +70,42 @@ public static class StartRules
 
         var approval = (Approval.Decided)context.Approval!;
         context.CommitBefore(approval.ValidUntil);
+        var opensAttempt = OpensAttempt(approval, command);
+        if (opensAttempt && Limits.Reached(approval.AttemptCount, Limits.Attempts, "attempts") is { } tooMany)
+            return tooMany;
+
+        var run = RunOf(approval, facts, command);
         // The action of an administration request is its change, which the administration log records.
-        var isFirst = facts.CollectedBy is null && approval.Request.Administration is null;
-        if (isFirst)
-            context.Accept(command, command.Caller, new ApprovalEvent.Started(command.ReportsResult));
-        context.Claim(command.Run, isFirst);
-        OrderRules.RecordStart(context, facts, command.Run, holds: command.ReportsResult);
+        var hasEvents = approval.Request.Administration is null;
+        var isFirstClaim = hasEvents && !command.LeavesUnclaimed && facts.CollectedBy is null;
+        if (isFirstClaim || (hasEvents && opensAttempt))
+        {
+            var started = new ApprovalEvent.Started(command.ReportsResult) { LeavesUnclaimed = command.LeavesUnclaimed };
+            context.Accept(command, command.Caller, started);
+        }
+
+        if (!command.LeavesUnclaimed)
+            context.Claim(run, isFirstClaim);
+        OrderRules.RecordStart(context, facts, run, holds: command.ReportsResult);
         return GuardResult.Done;
     }
+
+    /// <summary>A run that has succeeded only checks its approval again, but a replay repeats the action after any result.</summary>
+    private static bool OpensAttempt(Approval.Decided approval, ApprovalCommand.Start command)
+    {
+        if (approval.CurrentResult is not { } result)
+            return approval.AttemptCount == 0;
+        if (!command.ReportsResult)
+            return false;
+        if (result.Outcome == ResultOutcome.Failed)
+            return true;
+        // Released programs may replay a successful step any number of times, so the limit ends only their record.
+        return command.LeavesUnclaimed && approval.AttemptCount < Limits.Attempts;
+    }
+
+    /// <summary>All starts without a claim are one run, because they are the same operation. After a claim, they join that run.</summary>
+    private static string RunOf(Approval approval, StartFacts facts, ApprovalCommand.Start command) =>
+        command.LeavesUnclaimed ? facts.CollectedBy ?? $"replay:{approval.Id:N}" : command.Run;
 
     /// <param name="approval">A state to which the facts were applied.</param>
     /// <param name="successor">The newer request that has started; null if there is none.</param>

@@ -9,15 +9,16 @@ namespace Approvals.Storage.Starting;
 /// </summary>
 internal static class SupersededSql
 {
-    private const string RedemptionOrResult = """
-        SELECT l.version FROM approval_audit_log l WHERE l.approval_id = r.id AND l.type IN ('redeemed', 'result-reported') LIMIT 1
+    private const string Use = """
+        SELECT l.version FROM approval_audit_log l
+        WHERE l.approval_id = r.id AND l.type IN ('started', 'redeemed', 'result-reported') LIMIT 1
         """;
 
     /// <summary>The cases are in the order in which they rule out the most rows.</summary>
     public static string IsSuperseded(SqlDialect dialect) => $"""
         CASE WHEN r.group_key IS NULL OR r.status <> 'approved' THEN false
         WHEN ({CollectedDecisions.TimeSql}) IS NOT NULL THEN false
-        WHEN ({HasNewerStart(dialect)}) THEN ({RedemptionOrResult}) IS NULL
+        WHEN ({HasNewerStart(dialect)}) THEN ({Use}) IS NULL
         ELSE false END
         """;
 

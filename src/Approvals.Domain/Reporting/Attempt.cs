@@ -1,0 +1,16 @@
+namespace Approvals.Domain.Reporting;
+
+/// <summary>One execution of the approved action. It begins with a start, and accepts one result.</summary>
+/// <param name="Number">The first attempt has the number 1.</param>
+/// <param name="Version">The version of the attempt's latest <see cref="ApprovalEvent.Started"/> event.</param>
+public sealed record Attempt(int Number, DateTimeOffset StartedAt, int Version, bool HasResult)
+{
+    /// <summary>The attempt to which a start belongs. Only a start that will report a result can follow an earlier result.</summary>
+    internal static Attempt After(Approval.Decided before, ApprovalEvent.Started started, RecordedEvent recorded)
+    {
+        var hasResult = before.CurrentResult is not null;
+        if (before.AttemptCount == 0 || (hasResult && started.ReportsResult))
+            return new Attempt(before.AttemptCount + 1, recorded.At, recorded.Version, HasResult: false);
+        return new Attempt(before.AttemptCount, before.StartedAt ?? recorded.At, recorded.Version, hasResult);
+    }
+}
