@@ -173,7 +173,7 @@ public abstract record ApprovalCommand
     /// <param name="Running">The ID of that run's request.</param>
     public sealed record ReleaseRun(Caller Caller, Guid Running, string Reason) : ApprovalCommand;
 
-    /// <summary>Records how the approved action ended. Only the requester may do this, once.</summary>
+    /// <summary>Records how the approved action ended. Only the requester may do this, once per attempt.</summary>
     public sealed record ReportResult(Caller Caller, ResultOutcome Outcome) : ApprovalCommand
     {
         public long? ExitCode { get; init; }

@@ -17,7 +17,7 @@ internal static class ResponseExamples
           "requireMinRejections": 1, "allowSelfApproval": false, "requireComment": false, "votes": [], "delegations": [],
           "comments": [], "inputs": [], "priority": "normal", "deadline": "2027-01-04T09:30:00.000Z", "timeoutMs": 1800000,
           "timeoutAction": "reject", "escalation": [], "escalationLevel": 0, "decision": null, "validForMs": null,
-          "validUntil": null, "collectedAt": null, "result": null, "redeemed": [], "allowance": null,
+          "validUntil": null, "collectedAt": null, "attempts": 0, "result": null, "redeemed": [], "allowance": null,
           "createdAt": "2027-01-04T09:00:00.000Z", "updatedAt": "2027-01-04T09:00:00.000Z"
         }
         """;
@@ -37,7 +37,9 @@ internal static class ResponseExamples
         }
         """;
 
-    private const string Started = """{"version": 4, "collectedAt": "2027-01-04T09:05:00.020Z", "updatedAt": "2027-01-04T09:05:00.020Z"}""";
+    private const string Started = """
+        {"version": 4, "collectedAt": "2027-01-04T09:05:00.020Z", "attempts": 1, "updatedAt": "2027-01-04T09:05:00.020Z"}
+        """;
 
     private const string Reported = """
         {

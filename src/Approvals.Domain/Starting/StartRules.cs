@@ -93,6 +93,9 @@ public static class StartRules
     /// <summary>A run that has succeeded only checks its approval again, but a replay repeats the action after any result.</summary>
     private static bool OpensAttempt(Approval.Decided approval, ApprovalCommand.Start command)
     {
+        // Such a start promises nothing and has no order to record, so it is only a check.
+        if (command is { LeavesUnclaimed: true, ReportsResult: false } && !GroupKey.MayApplyTo(approval))
+            return false;
         if (approval.CurrentResult is not { } result)
             return approval.AttemptCount == 0;
         if (!command.ReportsResult)

@@ -94,6 +94,9 @@ public sealed class BodyTests(ApiHost host) : IClassFixture<ApiHost>
     [InlineData("application/json; charset=utf8", 201)]
     [InlineData("application/json; charset=\"us-ascii\"", 201)]
     [InlineData("application/json; charset=iso-8859-1", 415)]
+    [InlineData("text/plain;charset=UTF-8", 201)]
+    [InlineData("", 201)]
+    [InlineData("text/plain; charset=iso-8859-1", 415)]
     public async Task Body_is_in_UTF8(string type, int status)
     {
         using var content = new ByteArrayContent("""{"title":"t"}"""u8.ToArray());

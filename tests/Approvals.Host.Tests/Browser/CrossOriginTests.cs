@@ -51,6 +51,15 @@ public sealed class CrossOriginTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
+    public async Task Call_with_a_cookie_needs_the_JSON_type()
+    {
+        using var ann = await site.SignedInAsync("ann@company.com");
+        using var text = new StringContent("""{"title":"Deploy"}""");
+
+        (await ann.SendAsync(HttpMethod.Post, "/api/approvals", text, ("Sec-Fetch-Site", "same-origin"))).Status.ShouldBe(415);
+    }
+
+    [Fact]
     public async Task Listed_origin_cannot_read_the_pages_of_the_service()
     {
         using var ann = await site.SignedInAsync("ann@company.com");

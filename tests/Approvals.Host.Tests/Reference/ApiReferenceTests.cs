@@ -41,7 +41,7 @@ public sealed class ApiReferenceTests
         [ErrorKind.InFlight] = "Retry after a short delay.",
         [ErrorKind.NotApproved] = "Create a new request. A rejected or cancelled request cannot start, be redeemed or have a result.",
         [ErrorKind.AlreadyRedeemed] = "Create a new request. The token for this audience has expired.",
-        [ErrorKind.AlreadyReported] = "Do not retry. The first [result](../integrate/integrations.md#report-a-result) is final.",
+        [ErrorKind.AlreadyReported] = "Do not retry. Each attempt has one [result](../integrate/integrations.md#report-a-result).",
         [ErrorKind.NameTaken] = "Choose another name or login, or let the user sign in through the identity provider.",
         [ErrorKind.ChangeRefused] = "Follow the advice in `detail`. Nothing was changed.",
         [ErrorKind.ContextMismatch] = "Request approval for the action that you are about to perform.",

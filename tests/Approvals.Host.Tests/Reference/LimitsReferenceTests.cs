@@ -85,7 +85,8 @@ public sealed class LimitsReferenceTests
         ["Comments, including those after the decision", Count("Limits.Comments")],
         ["Vote retractions", Count("Limits.Retractions")],
         ["Delegations, including revoked and out-of-office delegations", Count("Limits.Delegations")],
-        ["Manual reminders", Count("Limits.Nudges")]);
+        ["Manual reminders", Count("Limits.Nudges")],
+        ["Attempts of the action", Count("Limits.Attempts")]);
 
     private static string Lists() => Table(
         ["Items per page (`limit`)", Count("Lists.MaxLimit")],

@@ -119,11 +119,11 @@ public sealed class OrderApiTests(RedeemTests.Nodes nodes) : IClassFixture<Redee
     {
         var (first, second) = (await ApprovedAsync(Ci), await ApprovedAsync(Dev));
         (await StartAsync(first)).Expect(200);
-        (await ReportAsync(first, "failed")).Expect(200);
+        (await ReportAsync(first)).Expect(200);
         (await StartAsync(first)).Expect(200);
         (await StartAsync(second)).ExpectProblem(408, "in-progress");
 
-        (await ReportAsync(first)).ExpectProblem(409, "already-reported");
+        (await ReportAsync(first, "failed")).ExpectProblem(409, "already-reported");
 
         (await StartAsync(second)).Expect(200);
     }

@@ -3,9 +3,10 @@ StartBody:
   fields:
     reportsResult: >-
       Whether you will report a result. If true, newer runs in the concurrency group wait until you report it. Defaults to `false`.
+    claim: Whether the start uses up the approval. Send `false` for a step that may be replayed. Defaults to `true`.
 
 ResultBody:
-  description: The result of an approved action. Only the requester can report a result, and only once.
+  description: The result of an approved action. Only the requester can report a result, once per attempt.
   fields:
     outcome: Whether the action `succeeded` or `failed`. A failure notifies the voters and the initiator.
     exitCode: The exit code of the process, as a signed or unsigned 32-bit integer.

@@ -91,7 +91,8 @@ ApprovalView:
     collectedAt: >-
       The time at which the requester used up the approval with `start` or `collect`. Null until then, and if the request is not approved.
       For an administration request, the time at which the change was applied.
-    result: The requester's report of whether the action succeeded. Null until the requester reports a result.
+    attempts: How many attempts of the action have started, with or without a claim.
+    result: The requester's latest report of whether the action succeeded. Null until the requester reports a result.
     redeemed: The audiences for which the requester has exchanged the approval for a token.
     allowance: >-
       The allowance that approvers can grant or have granted. Null if the policy offers no allowance, or if a mandatory stage applies.
