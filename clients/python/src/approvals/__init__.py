@@ -45,7 +45,7 @@ from ._errors import ApprovalsException, ErrorCodes
 from ._gate import Gate, gate
 from ._not_approved import NotApproved
 from ._receipt import Receipt, ReceiptException
-from ._rejected import Rejected
+from ._rejected import Cancelled, Rejected
 
 __all__ = [
     "Allowance",
@@ -57,6 +57,7 @@ __all__ = [
     "AsyncApprovalsClient",
     "AuditEntry",
     "BatchResult",
+    "Cancelled",
     "Comment",
     "CreateApproval",
     "Decision",
@@ -93,5 +94,11 @@ __all__ = [
 ]
 
 # A traceback should name what the program can import.
-for _error in (ApprovalsException, NotApproved, ReceiptException, Rejected):
+for _error in (
+    ApprovalsException,
+    Cancelled,
+    NotApproved,
+    ReceiptException,
+    Rejected,
+):
     _error.__module__ = __name__

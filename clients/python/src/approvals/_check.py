@@ -6,7 +6,7 @@ from ._errors import ApprovalsException, ErrorCodes
 from ._not_approved import NotApproved
 from ._notices import describe_hold
 from ._older_servers import status_at_gate
-from ._rejected import Rejected
+from ._rejected import Cancelled, Rejected
 
 
 def check(exchange: Exchange, path: str) -> Approval:
@@ -22,8 +22,10 @@ def check(exchange: Exchange, path: str) -> Approval:
 def refusal_of(approval: Approval) -> NotApproved:
     """Explains why the approval permits no action."""
     status = approval.effective_status
-    if status in ("rejected", "cancelled"):
+    if status == "rejected":
         return Rejected(approval)
+    if status == "cancelled":
+        return Cancelled(approval)
     if status == "revoked" and approval.superseded_by and not approval.revoked:
         text = f"was superseded: request {approval.superseded_by} has started"
         return _error(approval, text, 409, ErrorCodes.SUPERSEDED)

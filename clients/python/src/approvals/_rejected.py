@@ -5,7 +5,7 @@ from ._not_approved import NotApproved
 
 
 class Rejected(NotApproved):
-    """People said no, nobody decided in time, or the request was withdrawn.
+    """The request was rejected, timed out or was cancelled.
 
     The text holds the reason; `approval` is the decided approval.
     """
@@ -20,3 +20,10 @@ class Rejected(NotApproved):
 
     def __str__(self) -> str:
         return f"Rejected: {self.approval.title}: {self.reason}"
+
+
+class Cancelled(Rejected):
+    """The request was cancelled, withdrawn or replaced by a newer request."""
+
+    def __str__(self) -> str:
+        return f"Cancelled: {self.approval.title}: {self.reason}"

@@ -4,6 +4,8 @@ namespace Approvals.Samples.Tests.Conformance.Consumers;
 
 internal sealed class PythonSampleConsumer : Consumer
 {
+    private static readonly string[] Refusals = ["Rejected: ", "Cancelled: ", "The approval of "];
+
     public override string Name => "Python sample";
 
     public override bool Resumes => true;
@@ -23,5 +25,5 @@ internal sealed class PythonSampleConsumer : Consumer
     }
 
     public override bool IsRefusal(Ending ending) =>
-        ending.ExitCode == 1 && !ending.Says("Traceback") && (ending.Says("Rejected: ") || ending.Says("The approval of "));
+        ending.ExitCode == 1 && !ending.Says("Traceback") && Refusals.Any(ending.Says);
 }
