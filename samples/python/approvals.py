@@ -140,7 +140,7 @@ class Approvals:
         return self._call("POST", "/api/approvals/%s/result" % id, dict(details, outcome=outcome))
 
     def _when_allowed(self, id: str, attempt: Callable[[], dict]) -> dict:
-        """The start loop. The attempt is a start, or a check for a caller that does not use up the approval."""
+        """The start loop. The attempt is one start, which does not wait."""
         while True:
             # A long poll would report a freeze only when it ends.
             decided = self._call("GET", "/api/approvals/%s/decision?wait=0" % id, attempts=None) or self.wait(id)
@@ -164,6 +164,14 @@ class Approvals:
             if refused.code != "http-404":
                 raise
         return _collect_and_check(self, id, key)
+
+    def _start_without_claim(self, id: str) -> dict:
+        try:
+            return self._call("POST", "/api/approvals/%s/start" % id, {"claim": False}, attempts=None)
+        except Refused as refused:
+            if not _refuses_claim_option(refused):
+                raise
+        return self.check(id)
 
     def _report_hold(self, approval: dict) -> None:
         if (approval.get("hold") or {}).get("kind") == "freeze":
@@ -257,7 +265,7 @@ def _not_approved(approval: dict) -> Refused:
     return Refused(409, {"code": "not-approved", "detail": detail, "approval": approval})
 
 
-# The adapter for servers before 0.6.0, which have neither `start` nor reason codes.
+# The adapter for older servers. Those before 0.6.0 have neither `start` nor reason codes, and 0.6.0 lacks the option `claim`.
 WITHDRAWAL_REASON = "The program that asked has ended."
 
 
@@ -269,6 +277,10 @@ def _collect_and_check(approvals: Approvals, id: str, key: str) -> dict:
         if refused.code != "http-404":
             raise
     return approvals.check(id)
+
+
+def _refuses_claim_option(refused: Refused) -> bool:
+    return refused.code == "http-404" or (refused.code == "invalid-request" and "claim" in refused.problem.get("errors", {}))
 
 
 def _is_withdrawn(approval: dict) -> bool:
@@ -332,7 +344,7 @@ def main(title, *approvers):
         print("Waiting for %s/approvals/%s" % (approvals.url, request["id"]), file=sys.stderr)
         approvals._report_hold(request)
         if os.environ.get("APPROVAL_KEY"):
-            approval = approvals._when_allowed(request["id"], lambda: approvals.check(request["id"]))
+            approval = approvals._when_allowed(request["id"], lambda: approvals._start_without_claim(request["id"]))
         else:
             approval = approvals.start(request["id"])
     except SystemExit:

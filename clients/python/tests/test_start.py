@@ -204,6 +204,28 @@ class AnyServer(Starts):
             client.start(id)
         self.assertEqual(used.exception.code, "already-collected")
 
+    def test_named_step_is_replayed_in_a_group(self) -> None:
+        self.decide()
+        fields: Any = {"idempotency_key": self.policy, "concurrency": "shop"}
+        first = gate.ask(self.title, policy=self.policy, **fields)
+        replay = gate.ask(self.title, policy=self.policy, **fields)
+        self.assertEqual(replay.id, first.id)
+
+    def test_single_file_client_replays_its_key(self) -> None:
+        command = [sys.executable, str(SINGLE_FILE), self.title, "group:ops"]
+        environment = {**os.environ, "APPROVAL_KEY": self.policy}
+        self.decide()
+        for _ in range(2):
+            subprocess.run(
+                command,
+                env=environment,
+                capture_output=True,
+                check=True,
+                timeout=SECONDS,
+            )
+        [approval] = gate.client.history(q=self.title)
+        self.assertIsNone(approval.collected_at)
+
 
 class CurrentServer(Starts):
     def test_start_is_in_the_audit_log_once(self) -> None:

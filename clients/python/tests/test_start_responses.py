@@ -103,6 +103,40 @@ class SingleFile(Package):
         return self.sample["Approvals"](service.url, "ak_key")
 
 
+class OlderNodes(unittest.TestCase):
+    """A current node creates the request, and an older one gets the start."""
+
+    REFUSALS = (
+        Reply(404),
+        Reply(400, {"code": "invalid-request", "errors": {"claim": ["No."]}}),
+    )
+
+    def starts(self, refusal: Reply, **fields: Any) -> List[Any]:
+        """Returns the bodies of the starts that a named step sends."""
+
+        def answer(request: Request) -> Reply:
+            if not request.path.endswith("/start"):
+                return Reply(200, approval(attempts=0, **fields))
+            return refusal if request.body else STARTED
+
+        with FakeService(answer) as service:
+            Gate(ApprovalsClient(service.url)).ask("Deploy", step=1, **fields)
+        return [one.body for one in service.requests if "start" in one.path]
+
+    def test_named_step_claims_nothing_outside_a_group(self) -> None:
+        for refusal in self.REFUSALS:
+            self.assertEqual(self.starts(refusal), [{"claim": False}])
+
+    def test_named_step_records_its_order_with_a_claim(self) -> None:
+        for refusal in self.REFUSALS:
+            bodies = self.starts(refusal, concurrency="shop")
+            self.assertEqual(bodies, [{"claim": False}, None])
+
+    def test_other_invalid_start_is_a_refusal(self) -> None:
+        with self.assertRaises(NotApproved):
+            self.starts(problem(400, "invalid-request"))
+
+
 class Withdrawals(unittest.TestCase):
     def test_reason_code_decides_and_not_the_reason(self) -> None:
         decision = {"reasonCode": "withdrawn", "reason": "Stopped."}

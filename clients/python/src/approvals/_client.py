@@ -451,17 +451,13 @@ class ApprovalsClient:
     def _start_loop(
         self,
         id: str,
-        key: Optional[str],
-        timeout: Optional[float] = None,
-        reports_result: bool = False,
+        key: str,
+        timeout: Optional[float],
+        reports_result: bool,
     ) -> StartLoop:
-        """Without a key, the loop only checks, and uses up nothing."""
-        path = _path(id)
-        attempt = functools.partial(check, self._exchange, path)
-        if key is not None:
-            attempt = functools.partial(
-                start_now, self._exchange, path, key, reports_result
-            )
+        attempt = functools.partial(
+            start_now, self._exchange, _path(id), key, reports_result
+        )
         return StartLoop(self._waits, id, attempt, timeout)
 
     def _approval(self, call: Call) -> Approval:

@@ -300,7 +300,9 @@ class Approval(JsonObject):
     fixed_inputs: Optional[Dict[str, Any]]
     """While the request is pending, the values that a vote has fixed."""
     result: Optional[ReportedResult]
-    """None until the requester calls `report_result`."""
+    """The latest result; None until the requester calls `report_result`."""
+    attempts: Optional[int]
+    """How many attempts have started; None before server 0.7.0."""
     redeemed: List[str]
     allowance: Optional[Allowance]
     approvers: List[str]

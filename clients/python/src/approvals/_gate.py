@@ -10,7 +10,6 @@ import string
 import sys
 import threading
 import time
-import uuid
 from decimal import Decimal
 from typing import (
     Any,
@@ -32,9 +31,9 @@ from ._calls import Backoff
 from ._client import ApprovalsClient
 from ._contracts import Approval, CreateApproval, Preview
 from ._errors import ApprovalsException, ErrorCodes, no_response
-from ._handover import handover
+from ._gate_start import GateStart
 from ._json import hash_of
-from ._keys import ORDERED_CALL, OWN_CALL, Key, Keys
+from ._keys import ActionStep, Key, Keys
 from ._notices import report_outage
 from ._older_servers import WITHDRAWAL_REASON, is_withdrawn
 from ._rejected import Rejected
@@ -231,11 +230,9 @@ class Gate:
                 "policy": policy,
                 **fields,
             }
-            if asking.get("step") is None:
-                asking["step"] = OWN_CALL
-                is_in_group = asking.get("concurrency") is not None
-                if is_in_group and not is_generator_function(function):
-                    asking["step"] = ORDERED_CALL
+            # A generator does its work after the call has returned.
+            reports_result = not is_generator_function(function)
+            asking["step"] = ActionStep(fields.get("step"), reports_result)
 
             @functools.wraps(function)
             def guarded(*args: Any, **kw: Any) -> Any:
@@ -293,7 +290,7 @@ class Gate:
     ) -> "_Question":
         body = request.to_json()
         made = Key(key) if key is not None else _keys.take(step, body)
-        reports = step is ORDERED_CALL
+        reports = isinstance(step, ActionStep) and step.reports_result
         return _Question(self.client, body, made, self._starters, reports)
 
 
@@ -312,9 +309,6 @@ class _Question:
         self._starters = starters
         self._reports_result = reports_result
         self._name = key.name
-        # Only a start stops the older requests of a concurrency group.
-        starts = key.collects or body.get("concurrency") is not None
-        self._run_key = uuid.uuid4().hex if starts else None
         self._id: Optional[str] = None
         self._may_have_sent = False
         self._is_told = False
@@ -337,10 +331,7 @@ class _Question:
             yield
         except ApprovalsException as failure:
             is_used = failure.code == ErrorCodes.ALREADY_COLLECTED
-            if is_used and self._run_key and not self._key.collects:
-                # A replayed step checks the approval that it has started.
-                self._run_key = None
-            elif not (is_used and self._key.is_reusable):
+            if not (is_used and self._key.is_reusable):
                 raise
 
     def watch_signals(self, cancels: Optional[bool]) -> ContextManager[None]:
@@ -368,9 +359,10 @@ class _Question:
     @contextlib.contextmanager
     def starting(self, asked: Approval) -> Iterator[StartLoop]:
         """Provides the loop for the request, and records how it ends."""
-        loop = self._client._start_loop(
-            asked.id, self._run_key, reports_result=self._reports_result
-        )
+        start = GateStart(self._client, asked, self._reports_result)
+        claims = self._key.collects
+        attempt = start.with_claim if claims else start.without_claim
+        loop = StartLoop(self._client._waits, asked.id, attempt)
         loop.begin_with(asked)
         try:
             yield loop
@@ -378,8 +370,6 @@ class _Question:
             self._is_told = True
             raise
         self._is_told = True
-        if self._run_key is not None:
-            handover.offer(asked.id, self._run_key)
 
     def announce(self, approval: Approval, is_alone: bool = False) -> None:
         text = f"Waiting for {self._client.url}/approvals/{approval.id}"

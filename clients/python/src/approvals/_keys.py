@@ -8,15 +8,9 @@ import hashlib
 import os
 import threading
 import uuid
-from typing import Any, Dict, Optional, Set
+from typing import Any, Dict, NamedTuple, Optional, Set
 
 from ._json import canonical, plain
-
-# The step of a decorated function whose caller named none.
-OWN_CALL = object()
-
-# The same, if newer runs of its concurrency group wait for its result.
-ORDERED_CALL = object()
 
 # With one of these, the user says that a restart is the same operation.
 _NAMED = ("APPROVAL_KEY", "APPROVALS_JOB_KEY")
@@ -54,6 +48,14 @@ _FURTHER = (
 )
 
 
+class ActionStep(NamedTuple):
+    """The step of a call that runs the action itself."""
+
+    name: Any
+    """None if the caller named no step."""
+    reports_result: bool
+
+
 class Keys:
     """Counts equal questions of one step in this process."""
 
@@ -63,8 +65,10 @@ class Keys:
 
     def take(self, step: Any, body: Dict[str, Any]) -> "Key":
         """A key for a question that begins now."""
-        starts_action = step is OWN_CALL or step is ORDERED_CALL
-        is_derived = step is None or starts_action
+        starts_action = isinstance(step, ActionStep)
+        if starts_action:
+            step = step.name
+        is_derived = step is None
         step = step_of_environment() if is_derived else plain(step)
         if step is None:
             return Key(uuid.uuid4().hex, collects=starts_action)

@@ -1,4 +1,4 @@
-"""The adapter for servers before 0.6.0, and for what older clients stored."""
+"""The adapter for servers before 0.7.0, and for what older clients stored."""
 
 from typing import Callable
 
@@ -14,6 +14,30 @@ _DELAYS = (ErrorCodes.NOT_DECIDED, ErrorCodes.FROZEN)
 
 def lacks_route(failure: ApprovalsException) -> bool:
     return failure.status == 404 and not failure.problem.get("code")
+
+
+def always_claims(approval: Approval) -> bool:
+    """Whether the approval is from a server whose starts all use it up."""
+    return approval.attempts is None
+
+
+def refuses_claim_option(failure: ApprovalsException) -> bool:
+    """During an upgrade, a start can reach an older node than the create."""
+    is_invalid = failure.code == ErrorCodes.INVALID_REQUEST
+    errors = failure.problem.get("errors") or {}
+    return lacks_route(failure) or (is_invalid and "claim" in errors)
+
+
+def claim_or_check(
+    claim: Callable[[], Approval], check: Callable[[], Approval]
+) -> Approval:
+    """Records the order with the first call, and lets replays pass."""
+    try:
+        return claim()
+    except ApprovalsException as failure:
+        if failure.code != ErrorCodes.ALREADY_COLLECTED:
+            raise
+    return check()
 
 
 def collect_and_check(

@@ -1,6 +1,7 @@
-"""One call of `start`, which uses up the approval if the action may run."""
+"""One call of `start`, which succeeds only if the action may run now."""
 
 import functools
+from typing import Any, Dict
 
 from ._calls import Call, Exchange, read
 from ._check import check, refusal_of
@@ -25,11 +26,28 @@ def start_now(
     """
     body = {"reportsResult": True} if reports_result else None
     try:
-        answer = exchange.request(Call.post(path + "/start", body, key))
+        return _send(exchange, Call.post(path + "/start", body, key))
     except ApprovalsException as failure:
-        if lacks_route(failure):
-            check_again = functools.partial(check, exchange, path)
-            return collect_and_check(exchange, path, key, check_again)
+        if not lacks_route(failure):
+            raise
+    check_again = functools.partial(check, exchange, path)
+    return collect_and_check(exchange, path, key, check_again)
+
+
+def start_without_claim(
+    exchange: Exchange, path: str, reports_result: bool
+) -> Approval:
+    """Like `start_now`, but any process can repeat it or use the approval."""
+    body: Dict[str, Any] = {"claim": False}
+    if reports_result:
+        body["reportsResult"] = True
+    return _send(exchange, Call.post(path + "/start", body))
+
+
+def _send(exchange: Exchange, call: Call) -> Approval:
+    try:
+        answer = exchange.request(call)
+    except ApprovalsException as failure:
         if failure._status_of_proxy is not None:
             status = failure._status_of_proxy
             raise ApprovalsException(str(failure), status) from None

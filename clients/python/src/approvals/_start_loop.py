@@ -21,9 +21,9 @@ InThread = Callable[
 class StartLoop:
     """Waits for the decision, and repeats an attempt until it is final.
 
-    The attempt is `start`, or `check` for a caller that does not use up the
-    approval. It never waits at the server. All waiting happens in the shared
-    wait, so that it takes no connection and can be cancelled safely.
+    The attempt is one `start`, which never waits at the server. All waiting
+    happens in the shared wait, so that it takes no connection and can be
+    cancelled safely.
     """
 
     def __init__(
