@@ -67,9 +67,10 @@ class Approvals:
         that has expired.
         """
         key = key or uuid.uuid4().hex
+        headers = _enclosing_headers() if request.get("concurrency") else {}
         while True:
             try:
-                return self._call("POST", "/api/approvals", request, key)
+                return self._call("POST", "/api/approvals", request, key, headers=headers)
             except Refused as error:
                 if error.code != "expired":
                     raise
@@ -257,6 +258,13 @@ def reason_of(decided):
     if decision.get("supersededBy"):
         return "replaced by %s" % decision["supersededBy"]
     return decision["reason"] or decision["cause"]
+
+
+def _enclosing_headers() -> dict:
+    """Names the approved commands that started this process, so that its request does not wait for them."""
+    inherited = "%s,%s" % (os.environ.get("APPROVALS_ENCLOSING_IDS", ""), os.environ.get("APPROVALS_ID", ""))
+    ids = re.findall("[0-9A-Za-z-]{36}", inherited)[:32]
+    return {"Enclosing-Approvals": ", ".join(ids)} if ids else {}
 
 
 def _not_approved(approval: dict) -> Refused:

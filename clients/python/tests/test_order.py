@@ -1,15 +1,20 @@
 """`concurrency` orders the callers that do not use up their approval."""
 
+import asyncio
+import contextvars
 import os
+import runpy
 import subprocess
 import sys
 from typing import Any, Callable, List
 from unittest import mock
 
 from approvals import ApprovalsException, CreateApproval, _gate, gate
+from approvals._enclosing import enclosing_header
 from approvals._keys import Keys
 
 from .test_service import SECONDS, Service, setUpModule
+from .test_start import SINGLE_FILE
 
 __all__ = ["setUpModule"]
 
@@ -109,6 +114,54 @@ class AskOutsideCi(Group):
         command = [sys.executable, "-c", COLLECT, id]
         subprocess.run(command, check=True, timeout=SECONDS)
         self.assert_refused(id, "already-collected")
+
+
+class NestedCalls(Group):
+    def test_inner_function_runs_and_a_newer_run_still_waits(self) -> None:
+        @gate.approved("Migrate", **self.fields)
+        def migrate() -> None:
+            pass
+
+        @gate.approved(self.title, **self.fields)
+        def deploy() -> str:
+            # A request from an empty context is not enclosed.
+            newer = contextvars.Context().run(self.create)
+            migrate()
+            self.assert_refused(newer, "in-progress")
+            return newer
+
+        gate.start(deploy(), timeout=0)
+
+    def test_coroutines_nest_through_tasks_and_other_groups(self) -> None:
+        @gate.approved("Migrate", **self.fields)
+        async def migrate() -> str:
+            return "migrated"
+
+        @gate.approved("Prepare", auto_approve=ALWAYS)
+        async def prepare() -> str:
+            return await asyncio.create_task(migrate())
+
+        @gate.approved(self.title, **self.fields)
+        async def deploy() -> str:
+            return await asyncio.wait_for(prepare(), SECONDS)
+
+        self.assertEqual(asyncio.run(deploy()), "migrated")
+
+    def test_function_that_has_returned_encloses_nothing(self) -> None:
+        gate.approved(self.title, **self.fields)(lambda: None)()
+        self.assertIsNone(enclosing_header())
+
+    def test_parent_process_encloses_the_request(self) -> None:
+        outer = gate.client.start(self.create(), reports_result=True).id
+        single_file = runpy.run_path(str(SINGLE_FILE))["Approvals"]()
+        for variables in (
+            {"APPROVALS_ID": outer},
+            {"APPROVALS_ENCLOSING_IDS": f"{outer},\u20ac\nno ID"},
+        ):
+            with mock.patch.dict(os.environ, variables):
+                gate.start(self.create(), timeout=0)
+                inner = single_file.create(title="A", concurrency=self.title)
+            self.assertIsNone(inner["concurrency"])
 
 
 class MatrixJobs(Service):

@@ -1,6 +1,7 @@
 """The client for asyncio."""
 
 import asyncio
+import contextvars
 import functools
 from concurrent.futures import ThreadPoolExecutor
 from typing import (
@@ -299,7 +300,8 @@ class AsyncApprovalsClient:
         """Runs a call of the blocking client in one of the threads."""
         loop = asyncio.get_running_loop()
         bound = functools.partial(call, *args, **kw)
-        return await loop.run_in_executor(self._threads, bound)
+        context = contextvars.copy_context()
+        return await loop.run_in_executor(self._threads, context.run, bound)
 
 
 async def _iterate(items: Iterator[T]) -> AsyncIterator[T]:

@@ -39,6 +39,7 @@ class Call(NamedTuple):
     # Set when any attempt starts to send. None if that is not tracked.
     sent: Optional[threading.Event] = None
     reason_code: Optional[str] = None
+    enclosing: Optional[str] = None
 
     @staticmethod
     def get(path: str, **query: Any) -> "Call":
@@ -176,6 +177,8 @@ class Exchange:
             headers["Idempotency-Key"] = call.key
         if call.reason_code is not None:
             headers["Approval-Reason-Code"] = call.reason_code
+        if call.enclosing is not None:
+            headers["Enclosing-Approvals"] = call.enclosing
         if call.body is not None:
             headers["Content-Type"] = "application/json"
         try:

@@ -33,6 +33,7 @@ from ._contracts import (
     Status,
     camel,
 )
+from ._enclosing import enclosing_header
 from ._errors import ApprovalsException, ErrorCodes
 from ._handover import handover
 from ._http import Connections
@@ -105,6 +106,8 @@ class ApprovalsClient:
         query = {"untilCollected": "true"} if until_collected else {}
         path = Call.get("/api/approvals", **query).path
         call = Call.post(path, plain(request), _checked(idempotency_key))
+        if request.get("concurrency") is not None:
+            call = call._replace(enclosing=enclosing_header())
         # The refusal releases such a key, so a restart finds the same request.
         suffix = "" if until_collected else "+"
         while True:

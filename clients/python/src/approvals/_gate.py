@@ -30,6 +30,7 @@ from ._async_client import AsyncApprovalsClient
 from ._calls import Backoff
 from ._client import ApprovalsClient
 from ._contracts import Approval, CreateApproval, Preview
+from ._enclosing import enclosed_by
 from ._errors import ApprovalsException, ErrorCodes, no_response
 from ._gate_start import GateStart
 from ._json import hash_of
@@ -241,7 +242,8 @@ class Gate:
                 approval = self.ask(line, context=facts, **asking)
                 try:
                     _freeze(approval, call.facts(args, kw))
-                    result = function(*args, **kw)
+                    with enclosed_by(approval.id):
+                        result = function(*args, **kw)
                 except BaseException as error:
                     report(self.client, approval, error)
                     raise
@@ -256,7 +258,8 @@ class Gate:
                 run = self._calls.run
                 try:
                     _freeze(approval, call.facts(args, kw))
-                    result = await function(*args, **kw)
+                    with enclosed_by(approval.id):
+                        result = await function(*args, **kw)
                 except BaseException as error:
                     await run(report, self.client, approval, error)
                     raise
