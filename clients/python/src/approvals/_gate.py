@@ -26,11 +26,11 @@ from typing import (
     cast,
 )
 
+from ._actions import run_action, run_action_async
 from ._async_client import AsyncApprovalsClient
 from ._calls import Backoff
 from ._client import ApprovalsClient
 from ._contracts import Approval, CreateApproval, Preview
-from ._enclosing import enclosed_by
 from ._errors import ApprovalsException, ErrorCodes, no_response
 from ._gate_start import GateStart
 from ._json import hash_of
@@ -38,7 +38,7 @@ from ._keys import ActionStep, Key, Keys
 from ._notices import report_outage
 from ._older_servers import WITHDRAWAL_REASON, is_withdrawn
 from ._rejected import Rejected
-from ._results import is_generator_function, report, report_return
+from ._results import is_generator_function
 from ._signals import withdrawn_on_signal
 from ._signatures import AskArguments, takes
 from ._start_loop import StartLoop
@@ -235,36 +235,25 @@ class Gate:
             reports_result = not is_generator_function(function)
             asking["step"] = ActionStep(fields.get("step"), reports_result)
 
+            def act(approval: Approval, args: Any, kw: Any) -> Any:
+                _freeze(approval, call.facts(args, kw))
+                return function(*args, **kw)
+
             @functools.wraps(function)
             def guarded(*args: Any, **kw: Any) -> Any:
                 facts = call.facts(args, kw)
                 line = call.title(args, kw)
                 approval = self.ask(line, context=facts, **asking)
-                try:
-                    _freeze(approval, call.facts(args, kw))
-                    with enclosed_by(approval.id):
-                        result = function(*args, **kw)
-                except BaseException as error:
-                    report(self.client, approval, error)
-                    raise
-                report_return(self.client, approval, result)
-                return result
+                action = functools.partial(act, approval, args, kw)
+                return run_action(self.client, approval, action)
 
             @functools.wraps(function)
             async def guarded_async(*args: Any, **kw: Any) -> Any:
                 facts = call.facts(args, kw)
                 line = call.title(args, kw)
                 approval = await self.ask_async(line, context=facts, **asking)
-                run = self._calls.run
-                try:
-                    _freeze(approval, call.facts(args, kw))
-                    with enclosed_by(approval.id):
-                        result = await function(*args, **kw)
-                except BaseException as error:
-                    await run(report, self.client, approval, error)
-                    raise
-                await run(report, self.client, approval, None)
-                return result
+                action = functools.partial(act, approval, args, kw)
+                return await run_action_async(self._calls, approval, action)
 
             is_async = inspect.iscoroutinefunction(function)
             return cast(F, guarded_async if is_async else guarded)

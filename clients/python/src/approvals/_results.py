@@ -46,17 +46,26 @@ def _is_unfinished(result: object) -> bool:
     )
 
 
+def describe_failure(
+    error: BaseException, stopped_by: Optional[str]
+) -> Optional[str]:
+    """None if the function has exited successfully."""
+    if stopped_by is not None:
+        return f"The function was stopped by {stopped_by}."
+    if isinstance(error, SystemExit) and not error.code:
+        return None
+    # The text of an exception can contain secrets.
+    return f"The function raised {type(error).__name__}."
+
+
 def report(
-    client: ApprovalsClient, approval: Approval, error: Optional[BaseException]
+    client: ApprovalsClient, approval: Approval, message: Optional[str]
 ) -> None:
-    """Reports a result. It never raises, because the action has run."""
-    outcome: ResultOutcome = "succeeded"
-    message = None
-    is_clean_exit = isinstance(error, SystemExit) and not error.code
-    if error is not None and not is_clean_exit:
-        # The text of an exception can contain secrets.
-        outcome = "failed"
-        message = f"The function raised {type(error).__name__}."
+    """Reports a failure with this message, or success if there is none.
+
+    It never raises, because the action has run.
+    """
+    outcome: ResultOutcome = "succeeded" if message is None else "failed"
     try:
         _send(client, approval, outcome, message)
     except ApprovalsException as failure:

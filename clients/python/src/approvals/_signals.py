@@ -1,4 +1,7 @@
-"""Cancels pending requests when the process receives a signal to exit."""
+"""Cancels pending requests and stops running actions before the process exits.
+
+Everything here applies only to the main thread, which alone can set handlers.
+"""
 
 import contextlib
 import os
@@ -6,7 +9,9 @@ import signal
 import sys
 import threading
 import time
-from typing import Any, Callable, Iterator, List
+from typing import Any, Callable, Iterator, List, NoReturn, Optional, TypeVar
+
+T = TypeVar("T")
 
 # Windows has no SIGHUP.
 _NAMES = ("SIGHUP", "SIGINT", "SIGTERM")
@@ -16,11 +21,46 @@ _SIGNALS = [number for number in signal.Signals if number.name in _NAMES]
 _LONGEST_EXIT = 10.0
 _THREADS = 8
 
+# Nor must an action that does not stop.
+_LONGEST_STOP = 30.0
+
+
+class Stoppable:
+    """An action that a signal can stop."""
+
+    is_running = True
+    """False while the result is being reported."""
+
+    stopped_by: Optional[str] = None
+    """The name of the signal that has stopped the action."""
+
+    def __init__(self, cancel: Optional[Callable[[], object]] = None) -> None:
+        """Without `cancel`, SystemExit is raised in the action."""
+        self.cancel = cancel
+
+
+class _Exit:
+    """A signal whose default effect waits until the actions have ended."""
+
+    def __init__(self, number: int) -> None:
+        self.number = number
+        self.is_overdue = False
+        timer = threading.Timer(_LONGEST_STOP, self._expire)
+        timer.daemon = True
+        timer.start()
+
+    def _expire(self) -> None:
+        self.is_overdue = True
+        os.kill(os.getpid(), self.number)
+
+
 _withdrawals: List[Callable[[], None]] = []
+_actions: List[Stoppable] = []
+_exit: Optional[_Exit] = None
 
 
 class _Handler:
-    """Withdraws the requests, then lets the signal have its usual effect."""
+    """Cleans up, then lets the signal have its usual effect."""
 
     def __init__(self, previous: Any) -> None:
         self.previous = previous
@@ -28,45 +68,112 @@ class _Handler:
     def __call__(self, number: int, frame: Any) -> None:
         _withdraw_all()
         if callable(self.previous):
+            self._call_application(number, frame)
+        elif not _actions or (_exit is not None and _exit.is_overdue):
+            _terminate(number)
+        elif _exit is None:
+            _stop_actions(number)
+
+    def _call_application(self, number: int, frame: Any) -> None:
+        try:
             self.previous(number, frame)
-            return
-        signal.signal(number, signal.SIG_DFL)
-        signal.raise_signal(number)
-        # The first process of a container survives the signal.
-        sys.exit(128 + number)
+        except SystemExit:
+            # Even with the exit code 0, the actions have not succeeded.
+            _mark_stopped(number)
+            raise
 
 
 @contextlib.contextmanager
 def withdrawn_on_signal(withdraw: Callable[[], None]) -> Iterator[None]:
-    """Has no effect outside the main thread, which alone can set handlers."""
-    if threading.current_thread() is not threading.main_thread():
+    with _listed(withdraw, _withdrawals):
+        yield
+
+
+@contextlib.contextmanager
+def stopped_on_signal(action: Stoppable) -> Iterator[None]:
+    """The block runs and reports the action. A signal takes effect after it.
+
+    If the application handles the signal, its handler decides what happens.
+    """
+    try:
+        with _listed(action, _actions):
+            yield
+    finally:
+        if _exit is not None and _is_main_thread():
+            if not _actions:
+                _terminate(_exit.number)
+            if action.cancel is None:
+                # Stops the enclosing action.
+                sys.exit(128 + _exit.number)
+
+
+def is_exiting() -> bool:
+    """Whether the process exits as soon as its actions have ended."""
+    return _exit is not None
+
+
+def refuse_if_exiting(action: Stoppable) -> None:
+    if _exit is not None:
+        action.stopped_by = signal.Signals(_exit.number).name
+        sys.exit(128 + _exit.number)
+
+
+def _is_main_thread() -> bool:
+    return threading.current_thread() is threading.main_thread()
+
+
+@contextlib.contextmanager
+def _listed(item: T, items: List[T]) -> Iterator[None]:
+    if not _is_main_thread():
         yield
         return
-    if not _withdrawals:
-        _install()
-    _withdrawals.append(withdraw)
+    items.append(item)
     try:
+        _update_handlers()
         yield
     finally:
         # A fork empties the list.
         with contextlib.suppress(ValueError):
-            _withdrawals.remove(withdraw)
-        if not _withdrawals:
-            _restore()
+            items.remove(item)
+        _update_handlers()
 
 
-def _install() -> None:
+def _update_handlers() -> None:
     for number in _SIGNALS:
-        previous = signal.getsignal(number)
-        if previous not in (None, signal.SIG_IGN):
-            signal.signal(number, _Handler(previous))
+        # Python already turns SIGINT into an exception that stops an action.
+        stops_actions = bool(_actions) and number != signal.SIGINT
+        is_needed = bool(_withdrawals) or stops_actions
+        current = signal.getsignal(number)
+        if isinstance(current, _Handler):
+            if not is_needed:
+                signal.signal(number, current.previous)
+        elif is_needed and current not in (None, signal.SIG_IGN):
+            signal.signal(number, _Handler(current))
 
 
-def _restore() -> None:
-    for number in _SIGNALS:
-        handler = signal.getsignal(number)
-        if isinstance(handler, _Handler):
-            signal.signal(number, handler.previous)
+def _mark_stopped(number: int) -> None:
+    for action in _actions:
+        action.stopped_by = signal.Signals(number).name
+
+
+def _stop_actions(number: int) -> None:
+    global _exit
+    _exit = _Exit(number)
+    _mark_stopped(number)
+    for action in _actions:
+        if action.cancel is not None:
+            action.cancel()
+    blocking = [action for action in _actions if action.cancel is None]
+    # A report that is under way must not be interrupted.
+    if blocking and blocking[-1].is_running:
+        sys.exit(128 + number)
+
+
+def _terminate(number: int) -> NoReturn:
+    signal.signal(number, signal.SIG_DFL)
+    signal.raise_signal(number)
+    # The first process of a container survives the signal.
+    sys.exit(128 + number)
 
 
 def _withdraw_all() -> None:
@@ -88,6 +195,15 @@ def _withdraw_all() -> None:
         thread.join(deadline - time.monotonic())
 
 
-# A signal to a forked worker must not cancel its parent's requests.
+def _forget() -> None:
+    """A signal to a forked worker must not affect its parent's requests."""
+    global _exit
+    _exit = None
+    if _withdrawals or _actions:
+        _withdrawals.clear()
+        _actions.clear()
+        _update_handlers()
+
+
 if hasattr(os, "register_at_fork"):
-    os.register_at_fork(after_in_child=_withdrawals.clear)
+    os.register_at_fork(after_in_child=_forget)
