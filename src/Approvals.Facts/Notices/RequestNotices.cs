@@ -15,6 +15,9 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     /// <summary>The tag in which a request names the one that it repeats.</summary>
     public const string PreviousTag = "previous-request";
 
+    /// <summary>The tag with which a request says that its action also depends on something that is not in its context.</summary>
+    private const string NotCheckedTag = "not-checked";
+
     private const int LongestValue = 40;
     private const int MostNames = 3;
 
@@ -235,10 +238,11 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
 
     /// <summary>
     /// An environment variable can select the target of a command, and is not in the context. The policy and the concurrency group are then
-    /// what distinguishes staging from production.
+    /// what distinguishes staging from production. The target of a request with <see cref="NotCheckedTag"/> is unknown.
     /// </summary>
     private bool HasSameTarget(Approval other) =>
-        other.Request.Policy?.Name == approval.Request.Policy?.Name && other.Request.Concurrency == approval.Request.Concurrency;
+        other.Request.Policy?.Name == approval.Request.Policy?.Name && other.Request.Concurrency == approval.Request.Concurrency
+        && !approval.Request.Tags.ContainsKey(NotCheckedTag);
 
     private bool IsDuplicate(Approval other)
     {

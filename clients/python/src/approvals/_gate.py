@@ -6,11 +6,9 @@ import functools
 import inspect
 import logging
 import signal
-import string
 import sys
 import threading
 import time
-from decimal import Decimal
 from typing import (
     Any,
     Callable,
@@ -21,19 +19,18 @@ from typing import (
     Optional,
     Protocol,
     Sequence,
-    Set,
     TypeVar,
     cast,
 )
 
 from ._actions import run_action, run_action_async
+from ._arguments import Arguments, require_approved
 from ._async_client import AsyncApprovalsClient
 from ._calls import Backoff
 from ._client import ApprovalsClient
 from ._contracts import Approval, CreateApproval, Preview
 from ._errors import ApprovalsException, ErrorCodes, no_response
 from ._gate_start import GateStart
-from ._json import hash_of
 from ._keys import ActionStep, Key, Keys
 from ._notices import report_outage
 from ._older_servers import WITHDRAWAL_REASON, is_withdrawn
@@ -49,8 +46,6 @@ F = TypeVar("F", bound=Callable[..., Any])
 # An upgrade of the service should fail no job. Who has typed a wrong address
 # hears of it long before.
 _PATIENCE = 600.0
-
-_LONGEST_TITLE = 200
 
 _log = logging.getLogger("approvals")
 
@@ -225,7 +220,7 @@ class Gate:
         """
 
         def decorate(function: F) -> F:
-            call = _Arguments(function, title)
+            call = Arguments(function, title)
             asking: Dict[str, Any] = {
                 "approvers": approvers,
                 "policy": policy,
@@ -236,22 +231,21 @@ class Gate:
             asking["step"] = ActionStep(fields.get("step"), reports_result)
 
             def act(approval: Approval, args: Any, kw: Any) -> Any:
-                _freeze(approval, call.facts(args, kw))
+                require_approved(approval, call.facts(args, kw))
                 return function(*args, **kw)
 
             @functools.wraps(function)
             def guarded(*args: Any, **kw: Any) -> Any:
-                facts = call.facts(args, kw)
-                line = call.title(args, kw)
-                approval = self.ask(line, context=facts, **asking)
+                request = call.fields(args, kw, asking)
+                approval = self.ask(call.title(args, kw), **request)
                 action = functools.partial(act, approval, args, kw)
                 return run_action(self.client, approval, action)
 
             @functools.wraps(function)
             async def guarded_async(*args: Any, **kw: Any) -> Any:
-                facts = call.facts(args, kw)
+                request = call.fields(args, kw, asking)
                 line = call.title(args, kw)
-                approval = await self.ask_async(line, context=facts, **asking)
+                approval = await self.ask_async(line, **request)
                 action = functools.partial(act, approval, args, kw)
                 return await run_action_async(self._calls, approval, action)
 
@@ -420,68 +414,6 @@ class _Question:
         self._may_have_sent = True
         self._failing_since = None
         return approval
-
-
-class _Arguments:
-    """What people see of a call."""
-
-    def __init__(self, function: Callable[..., Any], title: str) -> None:
-        self._signature = inspect.signature(function)
-        self._title = title
-        known = set(self._signature.parameters)
-        unknown = _names_in(title) - known
-        if unknown:
-            names = ", ".join(sorted(unknown))
-            raise ValueError(f"{function.__name__} has no argument {names}.")
-
-    def facts(self, args: Any, kw: Any) -> Dict[str, Any]:
-        facts = self._bind(args, kw)
-        # The object of a method is nothing to decide on.
-        first = next(iter(self._signature.parameters), None)
-        if first in ("self", "cls"):
-            del facts[first]
-        return facts
-
-    def title(self, args: Any, kw: Any) -> str:
-        """One line that is short enough. The context has every value whole."""
-        line = " ".join(self._title.format(**self._bind(args, kw)).split())
-        if len(line) <= _LONGEST_TITLE:
-            return line
-        return line[: _LONGEST_TITLE - 1] + "…"
-
-    def _bind(self, args: Any, kw: Any) -> Dict[str, Any]:
-        call = self._signature.bind(*args, **kw)
-        call.apply_defaults()
-        return dict(call.arguments)
-
-
-def _names_in(title: str) -> Set[str]:
-    fields = (field for _, field, _, _ in string.Formatter().parse(title))
-    return {f.split(".")[0].split("[")[0] for f in fields if f is not None}
-
-
-def _freeze(approval: Approval, facts: Mapping[str, Any]) -> None:
-    if approval.context_hash != hash_of(facts):
-        raise _mismatch("An argument changed after approval was requested.")
-    inputs = approval.decision.inputs if approval.decision else None
-    for name, value in (inputs or {}).items():
-        if name in facts and not _is_same(facts[name], value):
-            raise _mismatch(
-                f"The approvers chose {value!r} for {name}, "
-                f"but the call has {facts[name]!r}."
-            )
-
-
-def _is_same(argument: object, value: object) -> bool:
-    """A Decimal is sent as a string, but its input is a number."""
-    if isinstance(argument, Decimal) and isinstance(value, (int, float)):
-        return argument == Decimal(str(value))
-    return value is None or hash_of(argument) == hash_of(value)
-
-
-def _mismatch(message: str) -> ApprovalsException:
-    problem = {"code": ErrorCodes.CONTEXT_MISMATCH}
-    return ApprovalsException(message, 409, problem)
 
 
 @contextlib.contextmanager

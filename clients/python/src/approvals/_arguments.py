@@ -1,0 +1,117 @@
+"""Shows approvers a call's arguments, and checks them before it runs."""
+
+import dataclasses
+import inspect
+import os
+import string
+from decimal import Decimal
+from typing import Any, Callable, Dict, Mapping, Set
+
+from ._contracts import Approval
+from ._errors import ApprovalsException, ErrorCodes
+from ._json import hash_of
+
+_LONGEST_TITLE = 200
+
+# The server never calls a request with this tag a repeat of another request.
+_NOT_CHECKED_TAG = "not-checked"
+
+
+class Arguments:
+    """What people see of a call."""
+
+    def __init__(self, function: Callable[..., Any], title: str) -> None:
+        self._signature = inspect.signature(function)
+        self._title = title
+        first = next(iter(self._signature.parameters), None)
+        self._receiver = first if first in ("self", "cls") else None
+        self._is_method = inspect.ismethod(function) or bool(self._receiver)
+        known = set(self._signature.parameters)
+        unknown = _names_in(title) - known
+        if unknown:
+            names = ", ".join(sorted(unknown))
+            raise ValueError(f"{function.__name__} has no argument {names}.")
+
+    def fields(
+        self, args: Any, kw: Any, given: Mapping[str, Any]
+    ) -> Dict[str, Any]:
+        """Adds the arguments to the request, and says what they leave out."""
+        facts = self.facts(args, kw)
+        fields = dict(context=facts, **given)
+        gaps = self._gaps(facts)
+        if gaps:
+            paragraphs = [given.get("description"), " ".join(gaps.values())]
+            fields["description"] = "\n\n".join(filter(None, paragraphs))
+            tags = given.get("tags") or {}
+            fields["tags"] = {**tags, _NOT_CHECKED_TAG: ",".join(gaps)}
+        return fields
+
+    def facts(self, args: Any, kw: Any) -> Dict[str, Any]:
+        facts = self._bind(args, kw)
+        # The object of a method can hold secrets, and is rarely serializable.
+        if self._receiver is not None:
+            del facts[self._receiver]
+        return facts
+
+    def title(self, args: Any, kw: Any) -> str:
+        """One line that is short enough. The context has every value whole."""
+        line = " ".join(self._title.format(**self._bind(args, kw)).split())
+        if len(line) <= _LONGEST_TITLE:
+            return line
+        return line[: _LONGEST_TITLE - 1] + "…"
+
+    def _gaps(self, facts: Mapping[str, Any]) -> Dict[str, str]:
+        """A sentence for each kind of input that the approval cannot cover."""
+        gaps = {}
+        if self._is_method:
+            gaps["object"] = "The state of the method's object is not checked."
+        paths = [name for name, value in facts.items() if _has_path(value)]
+        if paths:
+            names = ", ".join(f"`{name}`" for name in paths)
+            gaps["files"] = f"The file content behind {names} is not checked."
+        return gaps
+
+    def _bind(self, args: Any, kw: Any) -> Dict[str, Any]:
+        call = self._signature.bind(*args, **kw)
+        call.apply_defaults()
+        return dict(call.arguments)
+
+
+def _has_path(value: Any) -> bool:
+    if isinstance(value, Mapping):
+        return _has_path(list(value.items()))
+    if isinstance(value, (list, tuple, set, frozenset)):
+        return any(map(_has_path, value))
+    if dataclasses.is_dataclass(value) and not isinstance(value, type):
+        fields = dataclasses.fields(value)
+        return any(_has_path(getattr(value, one.name)) for one in fields)
+    return isinstance(value, os.PathLike)
+
+
+def _names_in(title: str) -> Set[str]:
+    fields = (field for _, field, _, _ in string.Formatter().parse(title))
+    return {f.split(".")[0].split("[")[0] for f in fields if f is not None}
+
+
+def require_approved(approval: Approval, facts: Mapping[str, Any]) -> None:
+    if approval.context_hash != hash_of(facts):
+        raise _mismatch("An argument changed after approval was requested.")
+    inputs = approval.decision.inputs if approval.decision else None
+    for name, value in (inputs or {}).items():
+        if name in facts and not _is_same(facts[name], value):
+            raise _mismatch(
+                f"The approvers chose {value!r} for {name}, "
+                f"but the call has {facts[name]!r}."
+            )
+
+
+def _is_same(argument: object, value: object) -> bool:
+    """A Decimal is sent as a string, but its input is a number."""
+    if isinstance(argument, Decimal) and isinstance(value, (int, float)):
+        return argument == Decimal(str(value))
+    return value is None or hash_of(argument) == hash_of(value)
+
+
+def _mismatch(message: str) -> ApprovalsException:
+    problem = {"code": ErrorCodes.CONTEXT_MISMATCH}
+    return ApprovalsException(message, 409, problem)
