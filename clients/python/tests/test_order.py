@@ -9,7 +9,15 @@ import sys
 from typing import Any, Callable, List
 from unittest import mock
 
-from approvals import ApprovalsException, CreateApproval, _gate, gate
+from approvals import (
+    Approval,
+    ApprovalsClient,
+    ApprovalsException,
+    CreateApproval,
+    Gate,
+    _gate,
+    gate,
+)
 from approvals._enclosing import enclosing_header
 from approvals._keys import Keys
 
@@ -37,7 +45,9 @@ class Group(Service):
         self.fields: Any = {"concurrency": self.title, "auto_approve": ALWAYS}
 
     def create(self) -> str:
-        return gate.client.create(CreateApproval("Other", **self.fields)).id
+        """Creates the request of another run, outside any enclosing call."""
+        request = CreateApproval("Other", **self.fields)
+        return contextvars.Context().run(gate.client.create, request).id
 
     def assert_refused(self, id: str, code: str) -> None:
         with self.assertRaises(ApprovalsException) as refused:
@@ -60,8 +70,21 @@ class NamedSteps(Group):
 
         self.assertEqual(deployed, ["v1", "v1", "v2"])
         [newer] = gate.client.history(q=self.title + " v2")
-        self.assertEqual(refused.exception.code, "superseded")
         self.assertIn(newer.id, str(refused.exception))
+
+    def test_refused_start_names_the_newer_request_and_a_remedy(self) -> None:
+        newer: List[str] = []
+
+        class Overtaken(ApprovalsClient):
+            def create(_, *args: Any, **kw: Any) -> Approval:
+                created = gate.client.create(*args, **kw)
+                newer.append(gate.start(self.create()).id)
+                return created
+
+        with self.assertRaises(ApprovalsException) as refused:
+            Gate(Overtaken()).ask(self.title, step="ship", **self.fields)
+        self.assertEqual(refused.exception.code, "superseded")
+        self.assertIn(newer[0], str(refused.exception))
         self.assertIn("only on the last one", str(refused.exception))
 
     def test_key_of_the_environment_obeys_the_order(self) -> None:
@@ -124,8 +147,7 @@ class NestedCalls(Group):
 
         @gate.approved(self.title, **self.fields)
         def deploy() -> str:
-            # A request from an empty context is not enclosed.
-            newer = contextvars.Context().run(self.create)
+            newer = self.create()
             migrate()
             self.assert_refused(newer, "in-progress")
             return newer

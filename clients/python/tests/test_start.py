@@ -6,6 +6,7 @@ OPERATOR_TOKEN is an operator's token. PythonClientTests also runs the class
 
 import asyncio
 import contextlib
+import contextvars
 import logging
 import os
 import pathlib
@@ -295,7 +296,9 @@ class Order(Starts):
 
         @gate.approved(self.title, **fields)
         def deploy() -> str:
-            newer = gate.client.create(CreateApproval("Next", **fields)).id
+            # Another run's request is not enclosed by this function.
+            request = CreateApproval("Next", **fields)
+            newer = contextvars.Context().run(gate.client.create, request).id
             refusal = self.refusal(newer, timeout=0)
             self.assertEqual(refusal.code, "in-progress")
             return newer
