@@ -37,14 +37,9 @@ public sealed class PythonClientTests(LiveService service)
     [Trait("Tier", "System")]
     public async Task Package_can_be_installed_and_used_as_its_page_says()
     {
-        var page = await File.ReadAllTextAsync(Path.Combine(Client, "README.md"));
         var folder = Directory.CreateTempSubdirectory("approvals-python-").FullName;
         try
         {
-            // The rules of the page are named policies, which this service does not have.
-            var program = string.Concat(page.Split("```python\n")[1..3].Select(block => block.Split("```")[0]))
-                .Replace("policy=\"production\"", "approvers=[\"group:ops\"]", StringComparison.Ordinal).Replace("policy=\"refunds\"", "approvers=[\"group:ops\"]", StringComparison.Ordinal);
-            await File.WriteAllTextAsync(Path.Combine(folder, "program.py"), program + "print(\"refunded\")\n");
             // A build writes beside its sources, so it gets a copy of them. Nothing comes from the network.
             var script = $"""
                 set -e
@@ -52,14 +47,12 @@ public sealed class PythonClientTests(LiveService service)
                 cp '{LiveService.Root}/Directory.Build.props' checkout
                 cp -R '{Client}' checkout/clients
                 {Sample.Python} -m pip install --no-index --no-build-isolation --no-cache-dir --target installed ./checkout/clients/python
-                PYTHONPATH=installed exec {Sample.Python} program.py
+                cd checkout/clients/python
+                PYTHONPATH='{folder}/installed' exec {Sample.Python} -m unittest tests.test_first_example
                 """;
-            await using var run = Sample.StartIn(folder, service, "sh", ["-c", script], ("PYTHONPATH", ""));
-            await service.ApproveAsync("Deploy build 4711");
-            await service.RejectAsync("Refund 12.50 to Bob", "He has it already.");
-            (await run.ExitAsync()).ShouldBe(1, run.Output);
-            run.Output.ShouldContain("He has it already.\n");
-            run.Output.ShouldNotContain("refunded");
+            await using var run = Sample.StartIn(folder, service, "sh", ["-c", script], [("PYTHONPATH", ""), .. UserTokens()]);
+            (await run.ExitAsync(within: TimeSpan.FromMinutes(5))).ShouldBe(0, run.Output);
+            run.Output.ShouldMatch(@"Ran [1-9]\d* tests in [\d.]+s\n\nOK\n");
         }
         finally
         {
@@ -70,11 +63,15 @@ public sealed class PythonClientTests(LiveService service)
     private static async Task RunTestsAsync(LiveService server, params string[] arguments)
     {
         await using var tests = Sample.StartIn(
-            Client, server, "python3", ["-m", "unittest", .. arguments],
-            ("PYTHONPATH", "src"), ("APPROVER_TOKEN", Tokens.Create("ann@example.com", ["approver"], ["ops"])),
-            ("AUDITOR_TOKEN", Tokens.Create("aud@example.com", ["auditor"], [])),
-            ("OPERATOR_TOKEN", Tokens.Create("root@example.com", ["operator"], [])));
+            Client, server, "python3", ["-m", "unittest", .. arguments], [("PYTHONPATH", "src"), .. UserTokens()]);
         (await tests.ExitAsync(within: TimeSpan.FromMinutes(5))).ShouldBe(0, tests.Output);
         tests.Output.ShouldMatch(@"Ran \d\d+ tests in [\d.]+s\n\nOK\n", "some were skipped");
     }
+
+    private static (string Name, string Value)[] UserTokens() =>
+    [
+        ("APPROVER_TOKEN", Tokens.Create("ann@example.com", ["approver"], ["ops"])),
+        ("AUDITOR_TOKEN", Tokens.Create("aud@example.com", ["auditor"], [])),
+        ("OPERATOR_TOKEN", Tokens.Create("root@example.com", ["operator"], [])),
+    ];
 }

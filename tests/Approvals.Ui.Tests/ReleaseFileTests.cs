@@ -175,7 +175,7 @@ public sealed class ReleaseFileTests(SqliteTestSite site) : IDisposable
         await installation.RunAsync($"{printReadme} >installed.md");
         var readme = await File.ReadAllTextAsync(installation.PathOf("installed.md"));
         readme.ShouldNotMatch(@"\]\((?!https://|#)");
-        var command = readme.Split("```")[1]["bash\n".Length..].Trim();
+        var command = readme.Split("```bash\n")[1].Split("```")[0].Trim();
         return command.Replace(command.Split("gate.ask(\"")[1].Split('"')[0], Title, StringComparison.Ordinal);
     }
 }

@@ -2,7 +2,8 @@
 
     from approvals import gate                 # APPROVALS_URL, APPROVALS_TOKEN
 
-    gate.ask("Deploy build 4711", approvers=["group:ops"])
+    @gate.approved("Deploy build {build}", approvers=["group:ops"])
+    def deploy(build): ...
 """
 
 from ._async_client import AsyncApprovalsClient

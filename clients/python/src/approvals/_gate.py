@@ -69,6 +69,7 @@ class Gate:
         self._client = client
         self._lock = threading.Lock()
         self._starters = RunStarters()
+        self._waiting_tasks = 0
 
     @functools.cached_property
     def _calls(self) -> AsyncApprovalsClient:
@@ -97,6 +98,7 @@ class Gate:
     ) -> Approval:
         """Asks, and returns the approval as soon as there is one.
 
+        Prefer `approved`, which also keeps runs from overlapping.
         Raises NotApproved for every reason not to proceed. Its subclass
         Rejected means that the request was rejected, cancelled or timed out.
 
@@ -216,6 +218,9 @@ class Gate:
         approved: the call is refused if an argument has changed meanwhile, or
         differs from an approved input of the same name. One approval runs the
         function once, and the result is reported.
+
+        With `concurrency`, newer runs wait until the function has ended. After
+        SIGTERM, the function is stopped and its failure is reported.
         `fields` are further arguments of `ask`.
         """
 
@@ -267,9 +272,13 @@ class Gate:
         while (asked := await run(question.ask)) is None:
             await asyncio.sleep(question.pause())
         if asked.decision is None:
-            question.announce(asked)
-        with question.starting(asked) as loop:
-            return await loop.run_async(run)
+            question.announce(asked, is_alone=self._waiting_tasks == 0)
+        self._waiting_tasks += 1
+        try:
+            with question.starting(asked) as loop:
+                return await loop.run_async(run)
+        finally:
+            self._waiting_tasks -= 1
 
     def _question(
         self, request: CreateApproval, step: Any, key: Optional[str]
@@ -357,7 +366,7 @@ class _Question:
             raise
         self._is_told = True
 
-    def announce(self, approval: Approval, is_alone: bool = False) -> None:
+    def announce(self, approval: Approval, is_alone: bool) -> None:
         text = f"Waiting for {self._client.url}/approvals/{approval.id}"
         if approval.starters is not None:
             text = f"{approval.starters.summary}\n{text}"
