@@ -176,6 +176,6 @@ public sealed class ReleaseFileTests(SqliteTestSite site) : IDisposable
         var readme = await File.ReadAllTextAsync(installation.PathOf("installed.md"));
         readme.ShouldNotMatch(@"\]\((?!https://|#)");
         var command = readme.Split("```bash\n")[1].Split("```")[0].Trim();
-        return command.Replace(command.Split("gate.ask(\"")[1].Split('"')[0], Title, StringComparison.Ordinal);
+        return command.Replace(command.Split("(\"")[1].Split('"')[0], Title, StringComparison.Ordinal);
     }
 }
