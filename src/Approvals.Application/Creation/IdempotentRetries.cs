@@ -14,6 +14,8 @@ namespace Approvals.Application.Creation;
 /// <summary>Finds the approval that an idempotency key leads to, and decides whether a retried create may return it.</summary>
 public sealed class IdempotentRetries(IJournal journal, IApprovalReader reader, ICollectedDecisions collected, StartCheck check)
 {
+    private const string SeveralStepsRemedy = "If a program has several named steps, set concurrency only on the last one.";
+
     private static readonly Refusal KeyOfPreviousOwner = new(RefusalCode.IdempotencyKeyReused, "This Idempotency-Key was already used by a previous owner of your user name. Use a new key.");
 
     /// <summary>Finds what the caller created earlier with the same key and body. The caller may have missed the first response, so later policy changes do not matter.</summary>
@@ -64,6 +66,9 @@ public sealed class IdempotentRetries(IJournal journal, IApprovalReader reader, 
             await collected.CollectAsync(decided.Id, ICollectedDecisions.Lapsed, cancellationToken);
         // Every lapse other than expiry has the code of a revocation, so that no client asks again automatically.
         var code = refusal.Code == RefusalCode.Expired ? RefusalCode.Expired : RefusalCode.Revoked;
+        // The changed code hides the cause from clients, so they cannot add this remedy themselves.
+        if (refusal.Code == RefusalCode.Superseded && decided.IsStartedWithoutClaim)
+            refusal = refusal with { Detail = $"{refusal.Detail} {SeveralStepsRemedy}" };
         return new CommandResult(null, refusal with { Code = code }, Changed: false);
     }
 

@@ -101,8 +101,10 @@ public sealed class BodyTests(ApiHost host) : IClassFixture<ApiHost>
     {
         using var content = new ByteArrayContent("""{"title":"t"}"""u8.ToArray());
         content.Headers.TryAddWithoutValidation("Content-Type", type);
+        using var client = host.As("ci");
+        client.DefaultRequestHeaders.Authorization = new("Bearer", "any");
 
-        using var response = await host.As("ci").PostAsync("/api/approvals", content);
+        using var response = await client.PostAsync("/api/approvals", content);
 
         ((int)response.StatusCode).ShouldBe(status);
     }

@@ -99,6 +99,26 @@ public sealed class AttemptApiTests(RedeemTests.Nodes nodes) : IClassFixture<Red
     }
 
     [Fact]
+    public async Task Repeated_create_of_a_superseded_replay_names_the_newer_request_and_the_remedy()
+    {
+        var body = new { title = "Deploy", approvers = Approvers, concurrency = "production" };
+        var first = (await CreateAsync()).Expect(201).String("id");
+        (await nodes.Two.PostAsync(Ann, $"/api/approvals/{first}/approve")).Expect(200);
+        (await StartAsync(first, ReportingReplay)).Expect(200);
+        (await ReportAsync(first, "succeeded")).Expect(200);
+        var second = await ApprovedAsync();
+        (await StartAsync(second, Replay)).Expect(200);
+
+        var refused = await CreateAsync();
+
+        refused.ExpectProblem(409, "revoked");
+        refused.String("detail").ShouldContain(second);
+        refused.String("detail").ShouldEndWith("set concurrency only on the last one.");
+
+        Task<Reply> CreateAsync() => nodes.One.SendAsync(ci, HttpMethod.Post, "/api/approvals", body, ("Idempotency-Key", "step"));
+    }
+
+    [Fact]
     public async Task One_claim_succeeds_after_a_replay_and_never_waits_for_it()
     {
         var (first, second) = (await ApprovedAsync(), await ApprovedAsync());
