@@ -39,6 +39,7 @@ export class ApprovalsError extends NotApproved {
     this.approval = (problem?.["approval"] as Approval | undefined) ?? null;
     this.retryAfterMs = retryAfterMs;
     this.code = problem?.code ?? (status === null ? "unavailable" : `http-${status}`);
+    hide(this, "approval", "problem", "reason");
   }
 
   /** The call may have had its effect. Repeat it with the same key to find out. */
@@ -95,7 +96,15 @@ export class Rejected extends NotApproved {
     super(`${approval.title} was ${approval.status}: ${reason}`);
     this.approval = approval;
     this.reason = reason;
+    hide(this, "name", "approval", "reason");
+    // A decision is not a defect, so it has no stack frames. The name of this class would misdescribe a cancellation.
+    this.stack = `NotApproved: ${this.message}`;
   }
+}
+
+/** Runtimes print every enumerable property of an uncaught error. */
+function hide(error: Error, ...names: string[]): void {
+  for (const name of names) Object.defineProperty(error, name, { enumerable: false });
 }
 
 export function reasonOf({ decision }: Approval): string {
