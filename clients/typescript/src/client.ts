@@ -5,6 +5,7 @@ import type {
   Preview, ResultReport, Statistics, StatisticsQuery,
 } from "./contracts.js";
 import { changesPauseMs, changesSince, DecisionWaits } from "./decision-waits.js";
+import { enclosingIds } from "./enclosing.js";
 import { ApprovalsError } from "./errors.js";
 import { type ApprovalsClientOptions, Exchange, newKey } from "./exchange.js";
 import { keyFor } from "./handover.js";
@@ -18,6 +19,7 @@ const longestKey = 255;
 
 /** The members that only this package's gate and adapters use. */
 export const startLoop = Symbol("startLoop");
+export const transport = Symbol("transport");
 export const withdraw = Symbol("withdraw");
 
 export interface StartOptions {
@@ -39,6 +41,7 @@ export interface StartOptions {
  */
 export class ApprovalsClient {
   readonly [startLoop]: StartLoop;
+  readonly [transport]: Exchange;
   private readonly exchange: Exchange;
   private readonly waits: DecisionWaits;
 
@@ -46,6 +49,7 @@ export class ApprovalsClient {
     this.exchange = new Exchange(options);
     this.waits = new DecisionWaits(this.exchange, options.maxLongPolls);
     this[startLoop] = new StartLoop(this.exchange, this.waits);
+    this[transport] = this.exchange;
   }
 
   /** The root of the service. */
@@ -160,8 +164,8 @@ export class ApprovalsClient {
   }
 
   /**
-   * Reports what happened when the approved action ran. Only the requester can report. Repeating a report changes nothing, and a
-   * different report is refused with the code `already-reported`.
+   * Reports what happened when the approved action ran. Only the requester can report, once for each attempt. Repeating a report changes
+   * nothing, and a different report is refused with the code `already-reported`.
    */
   reportResult(id: string, report: ResultReport): Promise<Approval> {
     return this.change("POST", id, "/result", report);
@@ -261,10 +265,11 @@ export class ApprovalsClient {
   private async send(request: CreateApproval, firstKey: string, untilCollected: boolean, signal?: AbortSignal): Promise<Approval> {
     const body = canonical(request);
     const path = untilCollected ? "/api/approvals?untilCollected=true" : "/api/approvals";
+    const enclosing = request.concurrency ? enclosingIds() : [];
     // The refusal of an expired approval releases such a key, so a restart finds the same request.
     for (let key = checked(firstKey), suffix = untilCollected ? "" : "+"; ; key += suffix, suffix = "+") {
       try {
-        return await this.exchange.repeat<Approval>({ method: "POST", path, body, key, signal });
+        return await this.exchange.repeat<Approval>({ method: "POST", path, body, key, enclosing, signal });
       } catch (failure) {
         if (!(failure instanceof ApprovalsError) || failure.code !== "expired" || key.length >= longestKey) throw failure;
       }

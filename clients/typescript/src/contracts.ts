@@ -258,8 +258,10 @@ export interface Approval {
   notBefore?: string | null;
   /** Present only if the approval was revoked. `status` stays `approved`. */
   revoked?: { by: Principal; reason: string | null; reasonCode?: ReasonCode; at: string };
-  /** null until the requester calls `reportResult`. Servers before 0.3.0 omit it. */
+  /** The latest result; null until the requester calls `reportResult`. Servers before 0.3.0 omit it. */
   result?: ReportedResult | null;
+  /** How many attempts have started. Servers before 0.7.0 omit it. */
+  attempts?: number;
   /** null: the policy offers none. */
   allowance: Allowance | null;
   workflowId: string | null;

@@ -34,9 +34,17 @@ export interface Call {
   key?: string | undefined;
   /** Why the client cancels its request. */
   reasonCode?: "withdrawn";
+  /** The IDs of the approvals whose actions make this call. */
+  enclosing?: string[];
   signal?: AbortSignal | undefined;
   /** How long the answer may take. */
   limitMs?: number;
+}
+
+/** The arguments of `fetch`, in a form that can be copied to another thread. */
+export interface PlainRequest {
+  url: string;
+  init: RequestInit;
 }
 
 /** A successful response. */
@@ -68,6 +76,7 @@ export class Exchange {
   private readonly unsent = new WeakSet<Call>();
   private hasConnected = false;
   private source: TokenSource | undefined;
+  private latestToken: string | undefined;
 
   constructor(options: ApprovalsClientOptions) {
     this.options = options;
@@ -126,6 +135,18 @@ export class Exchange {
     throw source && answer.status === 401 ? new TokenError(failure.message, failure.problem, source.recordFault()) : failure;
   }
 
+  /** Gets the current token, and remembers it for `forOtherThread`. */
+  async token(): Promise<string | undefined> {
+    const { token = environment("APPROVALS_TOKEN") } = this.options;
+    this.latestToken = await (typeof token === "function" ? token() : (token ?? this.tokenSource()?.get()));
+    return this.latestToken;
+  }
+
+  /** Undefined if the client has a custom `fetch`, which only this thread can call. */
+  forOtherThread(call: Call): PlainRequest | undefined {
+    return this.options.fetch ? undefined : this.requestOf(call, this.latestToken);
+  }
+
   /**
    * The server ends a poll for changes with 401 when a valid token expires. Only a call without a wait can distinguish a series of
    * short-lived tokens from tokens that are never accepted, so such a call precedes the first poll and each poll after a 401.
@@ -165,6 +186,12 @@ export class Exchange {
   }
 
   private fetch(call: Call, token: string | undefined, signal: AbortSignal): Promise<Response> {
+    const { fetch = globalThis.fetch } = this.options;
+    const { url, init } = this.requestOf(call, token);
+    return fetch(url, { ...init, signal });
+  }
+
+  private requestOf(call: Call, token: string | undefined): PlainRequest {
     const headers: Record<string, string> = { Accept: "application/json" };
     if (token) headers["Authorization"] = `Bearer ${token}`;
     if (call.key) headers["Idempotency-Key"] = call.key;
@@ -173,15 +200,10 @@ export class Exchange {
     if (!isBrowser()) {
       headers["User-Agent"] = `approvals-typescript/${version}`;
       if (call.reasonCode) headers["Approval-Reason-Code"] = call.reasonCode;
+      if (call.enclosing?.length) headers["Enclosing-Approvals"] = call.enclosing.join(", ");
     }
-    const { fetch = globalThis.fetch } = this.options;
     // Redirects are not followed, because the token would be lost on the way, and the service would call a valid one absent.
-    return fetch(this.url + call.path, { method: call.method ?? "GET", headers, body: call.body ?? null, redirect: "manual", signal });
-  }
-
-  private async token(): Promise<string | undefined> {
-    const { token = environment("APPROVALS_TOKEN") } = this.options;
-    return typeof token === "function" ? token() : (token ?? this.tokenSource()?.get());
+    return { url: this.url + call.path, init: { method: call.method ?? "GET", headers, body: call.body ?? null, redirect: "manual" } };
   }
 
   /** Chosen at the first call, because a program may set its environment after it creates the client. */

@@ -1,7 +1,15 @@
+import { canStopAllWork, sendBlocking } from "./blocking-send.js";
+import type { PlainRequest } from "./exchange.js";
+import { pause } from "./timing.js";
+
 const numbers = { SIGHUP: 1, SIGINT: 2, SIGTERM: 15 };
 
-/** An unavailable server must not keep the process alive. */
+type Signal = keyof typeof numbers;
+
+/** Neither an unavailable server nor an action may keep the process alive. */
 const longestExitMs = 10_000;
+
+const pollMs = 50;
 
 interface Wait {
   withdraw: () => Promise<void>;
@@ -9,20 +17,77 @@ interface Wait {
   forcesExit: boolean;
 }
 
-const open = new Set<Wait>();
+/** An approved action whose result has not been reported yet. */
+interface Action {
+  id: string;
+  /** Renews the token of `failureReport`. */
+  prepare: () => Promise<unknown>;
+  /** Undefined if the action has ended, or if another thread cannot send its report. */
+  failureReport: (signal: string) => PlainRequest | undefined;
+}
+
+const waits = new Set<Wait>();
+const actions = new Set<Action>();
 
 let isEnding = false;
+let received: Signal | undefined;
 
-function end(name: keyof typeof numbers): void {
+/** Withdraws a request if the process receives a signal to exit while `run` waits. */
+export function withdrawnAtExit<T>(wait: Wait, run: () => Promise<T>): Promise<T> {
+  return watch(waits, wait, run);
+}
+
+/** Reports a failure if a signal ends the process before `run` has run the action and reported its result. */
+export function reportedAtExit<T>(action: Action, run: () => Promise<T>): Promise<T> {
+  return watch(actions, action, run);
+}
+
+/** Whether the process is about to exit because of a signal. No action may begin then. */
+export function isExiting(): boolean {
+  return isEnding;
+}
+
+async function watch<W, T>(open: Set<W>, work: W, run: () => Promise<T>): Promise<T> {
+  // Browsers have no signals.
+  if (typeof process !== "object" || typeof process.prependListener !== "function") return run();
+  if (isIdle()) for (const name in numbers) listen(name as Signal);
+  open.add(work);
+  try {
+    return await run();
+  } finally {
+    open.delete(work);
+    // The program must not continue after a decision or a result that arrives now.
+    if (isEnding) await new Promise(() => undefined);
+    if (isIdle()) forget();
+  }
+}
+
+function isIdle(): boolean {
+  return waits.size === 0 && actions.size === 0;
+}
+
+/** The listener goes first, so that it also counts the application's one-time listeners. */
+function listen(name: Signal): void {
+  process.off(name, end);
+  (process as NodeJS.EventEmitter).prependListener(name, end);
+}
+
+function forget(): void {
+  for (const name in numbers) process.off(name, end);
+  process.off("exit", reportStopped);
+}
+
+function end(name: Signal): void {
   if (isEnding) return;
-  const forcesExit = [...open].some((wait) => wait.forcesExit);
+  received = name;
+  const forcesExit = [...waits].some((wait) => wait.forcesExit);
   isEnding = forcesExit || process.listenerCount(name) === 1;
-  const withdrawn = Promise.allSettled([...open].map((wait) => wait.withdraw()));
-  if (!isEnding) return;
+  const prepared = Promise.allSettled([...[...waits].map((wait) => wait.withdraw()), ...[...actions].map((action) => action.prepare())]);
+  if (!isEnding) return leaveToApplication(name);
   // A second Ctrl-C does not wait for the server. Programs such as timeout always send other signals twice.
   process.off("SIGINT", end);
-  const limit = new Promise((done) => setTimeout(done, longestExitMs));
-  void Promise.race([withdrawn, limit]).then(() => {
+  void Promise.race([prepared.then(() => untilStoppable(name)), pause(longestExitMs)]).then(() => {
+    reportStopped();
     forget();
     // A shell continues its script after Ctrl-C unless the signal terminated the process.
     if (!forcesExit && process.platform !== "win32") process.kill(process.pid, name);
@@ -30,22 +95,30 @@ function end(name: keyof typeof numbers): void {
   });
 }
 
-function forget(): void {
-  for (const name in numbers) process.off(name, end);
+/** The actions continue, and report their own results, unless the application's handler exits first. */
+function leaveToApplication(name: Signal): void {
+  process.off("exit", reportStopped).on("exit", reportStopped);
+  if (waits.size > 0) return;
+  // Libraries such as signal-exit end the process only if they find no other listener.
+  process.off(name, end);
+  process.nextTick(() => {
+    if (!isIdle()) listen(name);
+  });
 }
 
-/** Withdraws a request if the process receives a signal to exit while `run` waits. Browsers have no such signals. */
-export async function withdrawnAtExit<T>(wait: Wait, run: () => Promise<T>): Promise<T> {
-  const isProcess = typeof process === "object" && typeof process.prependListener === "function";
-  // The listener goes first, so that it also counts the application's one-time listeners.
-  if (isProcess && open.size === 0) for (const name in numbers) (process as NodeJS.EventEmitter).prependListener(name, end);
-  open.add(wait);
-  try {
-    return await run();
-  } finally {
-    // A decision that arrives now must not start anything.
-    if (isEnding) await new Promise(() => undefined);
-    open.delete(wait);
-    if (isProcess && open.size === 0) forget();
+/** Waits until each action has either reported its own result, or can be stopped. */
+async function untilStoppable(name: Signal): Promise<void> {
+  const canStop = (action: Action) => action.failureReport(name) && canStopAllWork();
+  while (![...actions].every(canStop)) await pause(pollMs);
+}
+
+/** The caller must end the process without returning to the event loop, because the actions would continue there. */
+function reportStopped(): void {
+  const stopped = canStopAllWork() ? [...actions] : [];
+  const reports = new Map(stopped.map((action) => [action, action.failureReport(received!)]));
+  const requests = [...reports.values()].filter((request) => request !== undefined);
+  const isSent = requests.length > 0 && sendBlocking(requests, longestExitMs);
+  for (const action of actions) {
+    if (!isSent || !reports.get(action)) console.error(`${received} ended the process before approval ${action.id} had a result.`);
   }
 }

@@ -1,3 +1,4 @@
+import { loadBuiltins } from "./builtins.js";
 import { canonical, contextHash, isRecord, plain } from "./canonical-json.js";
 import { describeHold } from "./check.js";
 import { ApprovalsClient, startLoop, type StartOptions, withdraw } from "./client.js";
@@ -6,6 +7,7 @@ import { ApprovalsError, Rejected } from "./errors.js";
 import { type ApprovalsClientOptions, newKey } from "./exchange.js";
 import { withdrawnAtExit } from "./exit.js";
 import { offer } from "./handover.js";
+import { isMethod, withStateNote } from "./hidden-state.js";
 import { isUncodedWithdrawal } from "./older-servers.js";
 import { isGeneratorFunction, runAndReport } from "./report.js";
 import { RunStarters } from "./starters.js";
@@ -34,12 +36,14 @@ const counts = new Counts();
 /** Options of this package's own callers. Symbols keep them out of the request. */
 const startsAction = Symbol("startsAction");
 const promisesResult = Symbol("promisesResult");
+const runsMethod = Symbol("runsMethod");
 export const collectsLater = Symbol("collectsLater");
 
 interface OwnOptions {
   [startsAction]?: true;
-  /** Newer runs of the concurrency group wait for the result. */
+  /** The start opens an attempt, and newer runs of the concurrency group wait for its result. */
   [promisesResult]?: boolean;
+  [runsMethod]?: boolean;
   /** The key finds the request only until the caller has collected it. */
   [collectsLater]?: true;
 }
@@ -51,9 +55,10 @@ interface Asking {
   /** Whether the key asks again after its approval was collected. */
   isReusable: boolean;
   collects: boolean;
-  /** Whether the approval is started even without `collects`. Only a start stops the older requests of a concurrency group. */
-  isOrdered: boolean;
+  /** Whether the caller starts the approval itself. */
+  isLater: boolean;
   reportsResult: boolean;
+  hasHiddenState: boolean;
   /** The current request, once the server has returned it. */
   asked?: Approval;
   signal: AbortSignal | undefined;
@@ -82,7 +87,7 @@ export class Gate {
    * @throws NotApproved for every reason not to proceed. Its subclass `Rejected` covers a rejection, cancellation or timeout.
    */
   async ask(title: string, options: AskOptions = {}): Promise<Approval> {
-    const all: AskOptions & OwnOptions = options;
+    const { [runsMethod]: hasHiddenState = false, ...all }: AskOptions & OwnOptions = options;
     const { [startsAction]: isAction = false, [collectsLater]: isLater = false, [promisesResult]: reportsResult = false, ...given } = all;
     const { step = stepOfEnvironment(), idempotencyKey, signal, cancelOnExit, onAsked = this.print, ...fields } = given;
     const isNamed = given.step !== undefined || idempotencyKey !== undefined || isNamedByEnvironment();
@@ -94,13 +99,12 @@ export class Gate {
     const count = question === undefined ? 0 : counts.take(question);
     try {
       const key = idempotencyKey ?? (question === undefined ? newKey() : keyOf(step, request, count));
-      const isOrdered = Boolean(request.concurrency) && !isLater;
-      const asking = { request, key, isReusable, collects, isOrdered, reportsResult, signal, onAsked };
+      const asking = { request, key, isReusable, collects, isLater, reportsResult, hasHiddenState, signal, onAsked };
       const cancels = cancelOnExit ?? (!isNamed && step !== undefined);
       return await (cancels ? this.decideOrWithdraw(asking, cancelOnExit === true) : this.decide(asking));
     } catch (failure) {
       if (question !== undefined && !(failure instanceof Rejected)) counts.giveBack(question, count);
-      throw failure;
+      throw isNamed && request.concurrency ? withStepAdvice(failure) : failure;
     }
   }
 
@@ -138,19 +142,24 @@ export class Gate {
   approved<A extends unknown[], R>(title: string, run: (...args: A) => R): (...args: A) => Promise<Awaited<R>>;
   approved<A extends unknown[], R>(title: string, ...rest: [AskOptions, (...args: A) => R] | [(...args: A) => R]): (...args: A) => Promise<unknown> {
     const [options, run] = rest.length === 2 ? rest : [{}, rest[0]];
-    const holdsGroup = Boolean(options.concurrency) && !isGeneratorFunction(run);
-    return async (...args) => {
+    const reportsResult = !isGeneratorFunction(run);
+    const call = async (receiver: unknown, args: A) => {
       // People see this copy, and the function gets it. The caller could change an object while they decide.
       const frozen = plain(args, false) as unknown as A;
       const [only] = frozen;
       const named = frozen.length === 1 && isRecord(only) ? only : undefined;
       const context = { ...options.context, ...(named ?? { arguments: frozen }) };
-      const asking: AskOptions & OwnOptions = { ...options, context, [startsAction]: true, [promisesResult]: holdsGroup };
-      const approval = await this.ask(filled(title, named ?? Object.fromEntries(frozen.entries())), asking);
+      const own: OwnOptions = { [startsAction]: true, [promisesResult]: reportsResult, [runsMethod]: isMethod(run, receiver) };
+      const asking = { ...options, context, ...own };
+      const asked = this.ask(filled(title, named ?? Object.fromEntries(frozen.entries())), asking);
+      const [approval] = await Promise.all([asked, loadBuiltins()]);
       return await runAndReport(this.client, approval, () => {
         requireApproved(approval, context, named ?? {});
         return run(...frozen);
       });
+    };
+    return async function (this: unknown, ...args) {
+      return await call(this, args);
     };
   }
 
@@ -170,8 +179,8 @@ export class Gate {
         onAsked(asked);
         await loop.untilDecided(asked.id, signal);
       }
-      const check = () => loop.repeat(() => this.check(asked.id, signal), signal);
-      if (!asking.collects && !asking.isOrdered) return check();
+      if (asking.isLater) return loop.repeat(() => this.check(asked.id, signal), signal);
+      if (!asking.collects) return loop.runUnclaimed(asked, signal, asking.reportsResult);
       try {
         const runKey = newKey();
         const approval = await loop.run(asked.id, runKey, signal, asking.reportsResult);
@@ -179,8 +188,6 @@ export class Gate {
         return approval;
       } catch (failure) {
         if (!(failure instanceof ApprovalsError) || failure.code !== "already-collected") throw failure;
-        // A replayed step checks the approval that it has started.
-        if (!asking.collects) return check();
         // Another process with the same key has used the approval first.
         if (!asking.isReusable) throw failure;
       }
@@ -191,14 +198,22 @@ export class Gate {
   private async createOrRenew(asking: Asking): Promise<Approval> {
     const found = await this.create(asking, asking.signal);
     const hasTimedOut = found.status === "rejected" && found.decision?.cause === "timeout";
-    if (!hasTimedOut || !asking.collects || !asking.isReusable || asking.isOrdered) return found;
+    if (!hasTimedOut || !asking.collects || !asking.isReusable || asking.request.concurrency) return found;
     await this.client.collect(found.id, found.id, asking.signal);
     return this.create(asking, asking.signal);
   }
 
-  private create({ request, key, isReusable }: Asking, signal?: AbortSignal): Promise<Approval> {
-    return this.starters.create(request, key, (body, next) =>
+  private async create({ request, key, isReusable, hasHiddenState }: Asking, signal?: AbortSignal): Promise<Approval> {
+    const send = (fields: CreateApproval) => this.starters.create(fields, key, (body, next) =>
       isReusable ? this.client.createUntilCollected(body, next, signal) : this.client.create(body, next, signal));
+    if (!hasHiddenState) return send(request);
+    try {
+      return await send(withStateNote(request));
+    } catch (failure) {
+      // A client before 0.7.0 has created this step's request, without the note.
+      if (!(failure instanceof ApprovalsError) || failure.code !== "idempotency-key-reused") throw failure;
+      return send(request);
+    }
   }
 
   private decideOrWithdraw(asking: Asking, isExplicit: boolean): Promise<Approval> {
@@ -234,6 +249,16 @@ function requireApproved(approval: Approval, context: Record<string, unknown>, n
     if (value === null || !Object.hasOwn(named, name) || canonical(named[name]) === canonical(value)) continue;
     throw mismatch(`The approvers chose ${canonical(value)} for ${name}, but the call has ${canonical(named[name])}.`);
   }
+}
+
+/** A named step can be stopped by a later step of its own program. */
+function withStepAdvice(failure: unknown): unknown {
+  if (!(failure instanceof ApprovalsError)) return failure;
+  // A repeated create reports a superseded approval as revoked, and does not return it.
+  const mayBeSuperseded = failure.code === "superseded" || (failure.code === "revoked" && !failure.approval);
+  if (!mayBeSuperseded) return failure;
+  const advice = "If your program has several named steps, set concurrency only on the last one.";
+  return new ApprovalsError(`${failure.message} ${advice}`, failure.status, failure.problem);
 }
 
 function ignoreDecided(failure: unknown): void {

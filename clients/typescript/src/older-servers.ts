@@ -1,4 +1,5 @@
-// Starting and withdrawing with a server before 0.6.0, which has neither `start` nor reason codes.
+// Starting and withdrawing with older servers. Before 0.7.0, every `start` uses up the approval. Before 0.6.0, there is neither `start` nor
+// a reason code.
 import { check } from "./check.js";
 import type { Approval } from "./contracts.js";
 import { ApprovalsError } from "./errors.js";
@@ -15,6 +16,36 @@ export function isUncodedWithdrawal({ decision }: Approval): boolean {
 /** An older node does not know the route. A newer node has a code for an unknown request. */
 export function lacksStart(failure: ApprovalsError): boolean {
   return failure.status === 404 && !failure.problem?.code;
+}
+
+/** Only a node that can start an approval without using it up counts attempts. */
+export function isFromOlderNode({ attempts }: Approval): boolean {
+  return attempts === undefined;
+}
+
+/** Whether the node cannot start an approval without using it up. */
+export function lacksUnclaimedStart(failure: ApprovalsError): boolean {
+  return lacksStart(failure) || (failure.code === "invalid-request" && failure.problem?.errors?.["claim"] !== undefined);
+}
+
+/**
+ * Replaces one start that does not use up the approval at `path`.
+ *
+ * @param claim Uses up the approval. Only a request in a concurrency group has it, because nothing else stops the older requests.
+ */
+export async function claimOrCheck(
+  exchange: Exchange,
+  path: string,
+  claim: (() => Promise<Approval>) | undefined,
+  signal: AbortSignal | undefined,
+): Promise<Approval> {
+  try {
+    if (claim) return await claim();
+  } catch (failure) {
+    // A replayed step checks the approval that it has started.
+    if (!(failure instanceof ApprovalsError) || failure.code !== "already-collected") throw failure;
+  }
+  return check(exchange, path, signal);
 }
 
 /** Has the effect and the errors of one `start` call for the approval at `path`. */

@@ -1,14 +1,37 @@
-import { type ApprovalsClient, startLoop } from "./client.js";
+import { type ApprovalsClient, startLoop, transport } from "./client.js";
 import type { Approval, ResultReport } from "./contracts.js";
+import { enclose } from "./enclosing.js";
 import { ApprovalsError } from "./errors.js";
+import { newKey } from "./exchange.js";
+import { isExiting, reportedAtExit } from "./exit.js";
+import { pathOf } from "./paths.js";
 
 /** Other runs of a concurrency group wait for a result, so its report outlasts a restart of the server. */
 const patienceInGroupMs = 300_000;
 
 /** Runs an approved action and reports how it ended. A failure to report changes nothing, because the action has run. */
-export async function runAndReport<R>(client: ApprovalsClient, approval: Approval, action: () => R): Promise<Awaited<R>> {
+export function runAndReport<R>(client: ApprovalsClient, approval: Approval, action: () => R): Promise<Awaited<R>> {
+  let isRunning = true;
+  const failureReport = (signal: string) => {
+    if (!isRunning) return undefined;
+    const body = JSON.stringify({ outcome: "failed", message: `The function was stopped by ${signal}.` });
+    return client[transport].forOtherThread({ method: "POST", path: pathOf(approval.id, "/result"), body, key: newKey() });
+  };
+  const run = async (): Promise<Awaited<R>> => {
+    try {
+      if (isExiting()) throw new DOMException("The process is exiting.", "AbortError");
+      return await enclose(approval, action);
+    } finally {
+      isRunning = false;
+    }
+  };
+  const prepare = () => client[transport].token();
+  return reportedAtExit({ id: approval.id, prepare, failureReport }, () => reportOutcome(client, approval, run()));
+}
+
+async function reportOutcome<R>(client: ApprovalsClient, approval: Approval, running: Promise<R>): Promise<R> {
   try {
-    const result = await action();
+    const result = await running;
     if (!isGenerator(result)) await report(client, approval, { outcome: "succeeded" });
     else if (approval.concurrency) console.error(`The function returned a generator. When it ends, call reportResult for ${approval.id}.`);
     return result;
@@ -25,7 +48,7 @@ async function report(client: ApprovalsClient, { id, concurrency }: Approval, re
   try {
     await (concurrency ? client[startLoop].repeat(send, AbortSignal.timeout(patienceInGroupMs)) : send());
   } catch (failure) {
-    // A replayed step has its result. Servers before 0.3.0 store none.
+    // A replayed step that has succeeded keeps its result. Servers before 0.3.0 store none.
     const isExpected = failure instanceof ApprovalsError && (failure.code === "already-reported" || failure.status === 404);
     if (!isExpected) console.error(`The result of approval ${id} could not be reported: ${String(failure)}`);
   }

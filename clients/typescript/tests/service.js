@@ -1,6 +1,7 @@
 // The service that tests/Approvals.Samples.Tests has started, and a person who decides there.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { createServer } from "node:http";
 import { fileURLToPath } from "node:url";
 import { ApprovalsClient } from "approvals-client";
@@ -46,6 +47,14 @@ export class Program {
       if (ids.length >= count) return ids.sort();
       const isOver = await Promise.race([this.ended.then(() => true), new Promise((more) => this.process.stderr.once("data", () => more(false)))]);
       assert(!isOver, this.output);
+    }
+  }
+
+  /** Waits until the program has printed this text. */
+  async printed(text) {
+    while (!this.output.includes(text)) {
+      const more = [this.process.stdout, this.process.stderr].map((stream) => once(stream, "data").then(() => false));
+      assert(!(await Promise.race([this.ended.then(() => true), ...more])), this.output);
     }
   }
 

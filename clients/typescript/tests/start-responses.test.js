@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { ApprovalsClient } from "approvals-client";
+import { ApprovalsClient, Gate } from "approvals-client";
 import { watchOutput } from "./freezes.js";
 import { serve } from "./service.js";
 
@@ -61,6 +61,19 @@ test("A fallback uses the same key, and the next attempt calls start again", asy
   const described = posts.map(({ path, headers }) => `${path.split("/").at(-1)} ${headers["idempotency-key"]}`);
   assert.deepEqual(described, ["start run", "collect run", "start run"]);
 });
+
+const refusesClaim = { status: 400, json: { code: "invalid-request", errors: { claim: ["Unknown member."] } } };
+for (const [version, refusal] of [["0.6.0", refusesClaim], ["0.5.0", { status: 404 }]]) {
+  test(`A gate only checks its approval if its start reaches a node of version ${version}`, async (t) => {
+    const calls = [];
+    const url = await serve(t, ({ method, path }) => {
+      calls.push(`${method} ${path.split("/").at(-1)}`);
+      return path.endsWith("/start") ? refusal : { json: { ...approval, attempts: 0 } };
+    });
+    await new Gate({ url, token: "t" }).ask("Deploy");
+    assert.deepEqual(calls, ["POST approvals", "POST start", "GET 4711"]);
+  });
+}
 
 test("A server that returns 404 for everything fails the start", async (t) => {
   const { client } = await clientOf(t, { status: 404 });

@@ -25,6 +25,20 @@ test("A step is named by the run, and by what tells equal runs apart", () => {
   }
 });
 
+test("Matrix jobs on GitHub have different keys if their runners or their concurrency values differ", () => {
+  const before = process.env;
+  const keyOfJob = (runner, concurrency) => {
+    process.env = { GITHUB_RUN_ID: "17", GITHUB_RUN_ATTEMPT: "1", GITHUB_JOB: "deploy", RUNNER_NAME: runner };
+    return keyOf(stepOfEnvironment(), { title: "Deploy", concurrency });
+  };
+  try {
+    assert.notEqual(keyOfJob("runner-1"), keyOfJob("runner-2"));
+    assert.notEqual(keyOfJob("runner-1", "eu"), keyOfJob("runner-1", "us"));
+  } finally {
+    process.env = before;
+  }
+});
+
 test("Equal questions count up, and one that got no decision gives its number back", () => {
   const counts = new Counts();
   assert.deepEqual([counts.take("a"), counts.take("a"), counts.take("b"), counts.take("a")], [0, 1, 0, 2]);
