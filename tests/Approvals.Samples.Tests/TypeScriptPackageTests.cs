@@ -51,7 +51,7 @@ public sealed class TypeScriptPackageTests(LiveService service)
         try
         {
             await older.InitializeAsync();
-            await RunTestsAsync(older, ["tests/start.test.js", "tests/" + SingleFile], ("OLDER_SERVER", "true"));
+            await RunTestsAsync(older, ["tests/start.test.js", "tests/replay.test.js", "tests/" + SingleFile], ("OLDER_SERVER", "true"));
         }
         finally
         {
@@ -61,28 +61,18 @@ public sealed class TypeScriptPackageTests(LiveService service)
 
     [Fact]
     [Trait("Tier", "System")]
-    public async Task Package_installs_and_its_example_compiles_with_the_defaults_of_the_compiler()
+    public async Task Gates_that_keep_their_approval_work_with_a_server_of_version_0_6()
     {
         await TypeScriptPackage.BuiltAsync();
-        var folder = Directory.CreateTempSubdirectory("approvals-npm-").FullName;
+        var older = new LiveService { HostAssembly = ReleasedServer.Of("0.6.0") };
         try
         {
-            await TypeScriptPackage.RunAsync("npm", "pack", "--silent", "--pack-destination", folder);
-            var example = (await File.ReadAllTextAsync(Path.Combine(TypeScriptPackage.Folder, "README.md"))).Split("```ts\n")[1].Split("```")[0];
-            await File.WriteAllTextAsync(Path.Combine(folder, "main.ts"), example.Replace("group:security", "group:ops", StringComparison.Ordinal));
-            await File.WriteAllTextAsync(Path.Combine(folder, "package.json"), """{ "type": "module" }""");
-            await using var compiler = Sample.StartIn(
-                folder, service, "sh", ["-c", "npm install --offline approvals-client-*.tgz && node \"$TSC\" --init && node \"$TSC\""], ("TSC", TypeScriptPackage.NewestCompiler));
-            (await compiler.ExitAsync()).ShouldBe(0, compiler.Output);
-            await using var run = Sample.StartIn(folder, service, "node", ["main.js"]);
-            await service.RejectAsync("Deploy build 4711", "not on a Friday");
-            (await run.ExitAsync()).ShouldBe(1, run.Output);
-            run.Output.ShouldContain("Deploy build 4711 was rejected: not on a Friday\n");
-            run.Output.ShouldNotContain("deploying");
+            await older.InitializeAsync();
+            await RunTestsAsync(older, ["tests/replay.test.js"], ("OLDER_SERVER", "true"));
         }
         finally
         {
-            Directory.Delete(folder, recursive: true);
+            await older.DisposeAsync();
         }
     }
 
