@@ -89,9 +89,13 @@ function end(name: Signal): void {
   void Promise.race([prepared.then(() => untilStoppable(name)), pause(longestExitMs)]).then(() => {
     reportStopped();
     forget();
-    // A shell continues its script after Ctrl-C unless the signal terminated the process.
-    if (!forcesExit && process.platform !== "win32") process.kill(process.pid, name);
-    process.exit(128 + numbers[name]);
+    try {
+      // A shell continues its script after Ctrl-C unless the signal terminated the process.
+      if (!forcesExit && process.platform !== "win32") process.kill(process.pid, name);
+    } finally {
+      // Deno refuses to send a signal without --allow-run.
+      process.exit(128 + numbers[name]);
+    }
   });
 }
 
