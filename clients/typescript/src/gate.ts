@@ -253,11 +253,9 @@ function requireApproved(approval: Approval, context: Record<string, unknown>, n
 
 /** A named step can be stopped by a later step of its own program. */
 function withStepAdvice(failure: unknown): unknown {
-  if (!(failure instanceof ApprovalsError)) return failure;
-  // A repeated create reports a superseded approval as revoked, and does not return it.
-  const mayBeSuperseded = failure.code === "superseded" || (failure.code === "revoked" && !failure.approval);
-  if (!mayBeSuperseded) return failure;
-  const advice = "If your program has several named steps, set concurrency only on the last one.";
+  // If the repeated create is refused instead of the start, the server gives this advice.
+  if (!(failure instanceof ApprovalsError) || failure.code !== "superseded") return failure;
+  const advice = "If a program has several named steps, set concurrency only on the last one.";
   return new ApprovalsError(`${failure.message} ${advice}`, failure.status, failure.problem);
 }
 
