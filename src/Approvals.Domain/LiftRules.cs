@@ -29,7 +29,7 @@ public static class LiftRules
     /// <summary>An agent runs a tool as soon as its call is approved. Hooks report no result, and usually no start.</summary>
     private static bool HasFinished(Approval.Decided approval)
     {
-        if (approval.Result?.Outcome == ResultOutcome.Succeeded)
+        if (approval.CurrentResult?.Outcome == ResultOutcome.Succeeded)
             return true;
         var wasApprovedAtCreation = IsAutomatic(approval) && approval.Decision.At == approval.CreatedAt;
         return wasApprovedAtCreation && approval.Request.Context.Parse().Member("toolCall").HasValue();

@@ -25,7 +25,8 @@ public static partial class Csv
         + ",revokedAt,effectiveStatus,revokedBy,revokedReason"
         + ",result,resultExitCode,resultMessage,resultLink,resultAt"
         + ",workloadIssuer,workloadClaims"
-        + ",administration,appliedAt\r\n";
+        + ",administration,appliedAt"
+        + ",attempts\r\n";
 
     /// <summary>Comes first in the file, because spreadsheets otherwise read UTF-8 in the legacy encoding of their locale.</summary>
     public const string ByteOrderMark = "\ufeff";
@@ -42,7 +43,7 @@ public static partial class Csv
         var decided = (Approval.Decided)approval;
         var decision = decided.Decision;
         var revocation = decided.Revocation;
-        var result = decided.Result;
+        var result = decided.CurrentResult;
         var appliedAt = approval.AppliedAt();
         var currentStatus = appliedAt is null ? Word(status) : "applied";
         return Row(
@@ -59,7 +60,8 @@ public static partial class Csv
             result is null ? null : Word(result.Outcome), result?.ExitCode?.ToString(CultureInfo.InvariantCulture), result?.Message,
             result?.Link, result is null ? null : UtcJsonConverter.Text(result.At),
             request.Workload?.Issuer, request.Workload?.Claims.Text,
-            request.Administration is null ? "false" : "true", appliedAt is null ? null : UtcJsonConverter.Text(appliedAt.Value));
+            request.Administration is null ? "false" : "true", appliedAt is null ? null : UtcJsonConverter.Text(appliedAt.Value),
+            decided.AttemptCount.ToString(CultureInfo.InvariantCulture));
 
         string Count(Verdict verdict) => approval.Votes.Count(vote => vote.Verdict == verdict).ToString(CultureInfo.InvariantCulture);
     }
@@ -69,7 +71,7 @@ public static partial class Csv
         approval.Id.ToString(), approval.Title, approval.Status, null, approval.Requester, null, null, null,
         UtcJsonConverter.Text(approval.CreatedAt),
         null, null, null, "(this server version cannot read this approval)", null, null, null, null, null, null, null, null, null,
-        null, null, null, null, null, null, null, null, null, null, null, null);
+        null, null, null, null, null, null, null, null, null, null, null, null, null);
 
     public static string Row(params IEnumerable<string?> fields) =>
         string.Join(',', fields.Select(HiddenCharacters.Mark).Select(Field)) + "\r\n";

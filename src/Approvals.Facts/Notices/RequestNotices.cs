@@ -106,13 +106,14 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
         var subject = SubjectOfRun(last);
         if (!mayRead(last))
             return new RequestNotice($"{subject} was already started under an earlier approval");
-        var (verb, detail) = last.Result?.Outcome switch
+        var (verb, detail) = last.CurrentResult?.Outcome switch
         {
             // The runner reports an interruption as a failure, although the command may have finished.
             not ResultOutcome.Succeeded when approval.Request.Execution?.InterruptedJobs is { Count: > 0 } => ("was already started", "."),
+            null when AttemptText.Name(last) is { } attempt => ("was already started", $". No result has been reported for {attempt}."),
             null => ("was already started", ". No result has been reported."),
-            ResultOutcome.Failed => ("already ran", " and failed."),
-            _ => ("already ran", " and succeeded."),
+            ResultOutcome.Failed => ("already ran", $" and failed{AttemptText.AfterOutcome(last)}."),
+            _ => ("already ran", $" and succeeded{AttemptText.AfterOutcome(last)}."),
         };
         return new RequestNotice($"{subject} {verb}") { At = RunTimeOf(last), Detail = detail, Related = last.Id };
     }
@@ -199,7 +200,7 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     private static RequestNotice? Departed(Principal? starter, ShownNames names) =>
         starter is null ? null : new RequestNotice($"{names.Text(starter)}, who started this request, has been deactivated");
 
-    private static DateTimeOffset? RunTimeOf(Approval.Decided other) => other.CollectedAt ?? other.Result?.At;
+    private static DateTimeOffset? RunTimeOf(Approval.Decided other) => other.StartedAt ?? other.Result?.At;
 
     private static bool IsApproved(Approval other) =>
         other is Approval.Decided { Erased: false, Revocation: null, Decision.Outcome: Outcome.Approved };

@@ -102,7 +102,7 @@ public sealed class ShippedChanges(Approval approval, LastRun? lastRun, IReadOnl
     {
         get
         {
-            if (lastRun?.Approval is not Approval.Decided { Result.Outcome: ResultOutcome.Failed })
+            if (lastRun?.Approval is not Approval.Decided { CurrentResult.Outcome: ResultOutcome.Failed })
                 return "";
             return comparison.Order == CommitOrder.Ahead ? " That run failed, so its changes may ship now too." : " That run failed.";
         }

@@ -7,10 +7,10 @@ namespace Approvals.Facts.Summary;
 /// <summary>Recognizes a run that was released. A release through a waiting approval is only in that approval's journal.</summary>
 public static class ReleasedRun
 {
-    /// <summary>True if the run held its group, and no longer does, although it has reported no result.</summary>
+    /// <summary>True if the run held its group, and no longer does, although its latest attempt has no result.</summary>
     /// <param name="approval">A state with its <see cref="Approval.Group"/>.</param>
     public static bool Is(Approval approval, IEnumerable<JournalRow> journal) =>
-        approval is Approval.Decided { Result: null, Group.Newest: not null }
+        approval is Approval.Decided { CurrentResult: null, Group.Newest: not null }
         && !approval.HoldsGroup()
         && journal.Any(row => ShowsHold(approval.Id, row));
 

@@ -1,5 +1,6 @@
 using Approvals.Domain;
 using Approvals.Domain.Holds;
+using Approvals.Domain.Reporting;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Silence;
 
@@ -63,6 +64,15 @@ public sealed class RequestSummary(Approval approval, DateTimeOffset now)
 
     /// <summary>Like <see cref="Start"/>, but it stays true when the action starts, because not every message is updated then.</summary>
     public string? LastingStart => approval is Approval.Decided decided ? StartText.Lasting(decided) : null;
+
+    /// <summary>The result to show as the action's state. Null while a later attempt has none.</summary>
+    public ReportedResult? Result => (approval as Approval.Decided)?.CurrentResult;
+
+    /// <inheritdoc cref="AttemptText.AfterOutcome"/>
+    public string OnAttempt => approval is Approval.Decided decided ? AttemptText.AfterOutcome(decided) : "";
+
+    /// <inheritdoc cref="AttemptText.Retry"/>
+    public string? Retry => approval is Approval.Decided decided ? AttemptText.Retry(decided) : null;
 
     /// <summary>The start time or window. Null if the request has none, or if the text of its <see cref="Hold"/> names it.</summary>
     public string? StartTime(Func<DateTimeOffset, string> writeTime) => approval.Request switch

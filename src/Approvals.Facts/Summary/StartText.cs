@@ -1,4 +1,5 @@
 using Approvals.Domain;
+using Approvals.Domain.Reporting;
 
 namespace Approvals.Facts.Summary;
 
@@ -21,18 +22,20 @@ internal static class StartText
     {
         { Decision.Outcome: not Outcome.Approved } => null,
         { Request.Administration: not null, CollectedAt: not null } => "The change has been applied.",
-        { Request.Administration: null, RestoredAt: not null, CollectedAt: null, Result: null } =>
+        { Request.Administration: null, RestoredAt: not null, AttemptCount: 0 } =>
             "The action may have run, because the restore lost recent changes. Check before you request it again.",
-        { CollectedAt: null } when ManualRequests.IsManual(approval.Request) => null,
+        { StartedAt: null } when ManualRequests.IsManual(approval.Request) => null,
         { Request.Administration: not null, Revocation: not null } => "The change was not applied.",
         { Request.Administration: not null } => NotApplied,
-        { Revocation: not null, CollectedAt: null, Result: null } => "No start was reported before the revocation.",
-        { Revocation: not null, CollectedAt: null } => null,
+        { Revocation: not null, AttemptCount: 0 } => "No start was reported before the revocation.",
+        { Revocation: not null, StartedAt: null } => null,
         { Revocation: not null, Request.Execution: not null } =>
             "The workflow had already started. The revocation stops only the jobs that had not begun.",
-        { Revocation: not null } => "The revocation came too late: the requester had already picked up the approval.",
-        { Result: not null } => null,
-        { CollectedAt: not null } => "Started.",
+        { Revocation: not null } when AttemptRules.IsUsedUp(approval) =>
+            "The revocation came too late: the requester had already picked up the approval.",
+        { Revocation: not null } => "The action had already started. The revocation prevents only further attempts.",
+        { CurrentResult: not null } => null,
+        { StartedAt: not null } => $"{AttemptText.Retry(approval) ?? "Started"}.",
         _ => NotStarted,
     };
 }

@@ -3,6 +3,7 @@ using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Reporting;
 using Approvals.Domain.Silence;
 using Approvals.Facts.Notices;
 using Approvals.Facts.Sources;
@@ -106,8 +107,10 @@ public sealed record ReviewModel
     /// <summary>True if Cancel is a button instead of a menu item. The buttons for voting take precedence.</summary>
     public bool HasCancelButton => IsOwn && Actions.Cancel.IsOpen && !Actions.CanVote;
 
-    /// <summary>True if the approved action is over, so that a revocation cannot prevent it.</summary>
-    public bool HasFinished => View.Result is not null || Approval.AppliedAt() is not null;
+    /// <summary>True if the approved action is over and cannot run again, so that a revocation prevents nothing.</summary>
+    public bool HasFinished => Approval is Approval.Decided decided
+        && (Summary.Result is not null || decided.AppliedAt() is not null)
+        && !AttemptRules.IsAttemptPossible(decided, Now);
 
     /// <summary>True if the hold is a consequence of the caller's vote, so that it belongs above the buttons.</summary>
     public bool HasHoldInBar => Summary is { NeedsVotes: true, Hold: not null } && Actions.CanVote;

@@ -102,6 +102,7 @@ public sealed record TimelineText
 
     private static bool IsStated(ApprovalEvent happened, Approval approval) => happened switch
     {
+        ApprovalEvent.Started or ApprovalEvent.ResultReported when approval is Approval.Decided { AttemptCount: > 1 } => false,
         ApprovalEvent.Decided or ApprovalEvent.ResultReported or ApprovalEvent.Revoked => true,
         ApprovalEvent.Held or ApprovalEvent.HoldChanged => approval is Approval.Pending { Ready: not null },
         ApprovalEvent.Started => approval is Approval.Decided { Revocation: null },

@@ -59,6 +59,9 @@ public sealed class FixedInputTests(SharedBrowserTestHost shared)
 
         var revoked = await bob.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/revoke", new { reason = "Wrong customer." });
         revoked.Json.GetProperty("collectedAt").GetString().ShouldNotBeNull();
+        (await bob.GetAsync("/approvals/" + id)).Text.ShouldContain("The action had already started.");
+
+        (await ci.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/result", new { outcome = "succeeded" })).Status.ShouldBe(200);
         (await bob.GetAsync("/approvals/" + id)).Text.ShouldContain("The revocation came too late");
     }
 

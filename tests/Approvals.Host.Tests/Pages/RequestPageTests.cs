@@ -117,16 +117,15 @@ public sealed class RequestPageTests(SharedBrowserTestHost shared) : IAsyncLifet
         page.Split("Wrong account").Length.ShouldBe(2);
     }
 
-    [Theory]
-    [InlineData("succeeded")]
-    [InlineData("failed")]
-    public async Task Finished_action_does_not_offer_a_revocation(string outcome)
+    [Fact]
+    public async Task Finished_action_does_not_offer_a_revocation()
     {
         var path = await AskAsync(new { title = "Deploy", approvers = Approvers });
         await PostAsync(ann, path + "/approve", new { });
         (await ann.TextAsync(path)).ShouldContain("Revoke approval");
 
-        await PostAsync(rita, path + "/result", new { outcome });
+        await PostAsync(rita, path + "/start", new { });
+        await PostAsync(rita, path + "/result", new { outcome = "succeeded" });
 
         (await ann.TextAsync(path)).ShouldNotContain("Revoke approval");
         (await ann.TextAsync(path + "/revoke-approval")).ShouldContain("The action has already finished.");

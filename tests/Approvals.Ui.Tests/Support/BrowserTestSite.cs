@@ -124,6 +124,12 @@ public class BrowserTestSite : IAsyncLifetime
     public Task StartAsync(string id, string requester) =>
         CallAsync(requester, ["requester"], $"{First.Url}/api/approvals/{id}/start", new { reportsResult = true });
 
+    public Task ReplayAsync(string id, string requester) =>
+        CallAsync(requester, ["requester"], $"{First.Url}/api/approvals/{id}/start", new { reportsResult = true, claim = false });
+
+    public Task ReportAttemptAsync(string id, string requester, object result) =>
+        CallAsync(requester, ["requester"], $"{First.Url}/api/approvals/{id}/result", result);
+
     public Task LiftAsync(string id) => SendAsync(HttpMethod.Delete, $"{First.Url}/api/freezes/{id}", "op@example.com", ["operator"]);
 
     public Task RetractAsync(string id, string who) => SendAsync(HttpMethod.Delete, $"{First.Url}/api/approvals/{id}/vote", who, ["approver"]);
