@@ -62,6 +62,8 @@ internal sealed class OutcomeRules(DeliveryPlanner planner, ChannelsOptions opti
             return Dropped(delivery, "There is no earlier message to update.");
         if (delivery.Approval is null)
             return null;
+        if (!delivery.UpdateOnly && NotificationRelevance.IsOutdatedFailure(delivery.Approval, delivery.Event))
+            return Dropped(delivery, "A later attempt succeeded before this notification was sent.");
         var obsolete = planner.ObsoleteReason(
             channel.Name, delivery.Approval, delivery.Event, delivery.Recipient, delivery.Destination, delivery.IsVoteRequest);
         // The sender decides about a member of a group, because that needs a query.

@@ -75,33 +75,42 @@ public sealed class SlackChannel(SlackOptions options, SlackUserDirectory direct
         }
 
         var posted = await messenger.PostAsync(channel, message, buttons: true, thread: null, cancellationToken);
+        if (message.Template == MessageTemplates.Failed)
+            return new SendResult.Delivered(FailureMessages.Add(message.Reference, posted));
         // News asks for no vote, so the earlier message keeps its buttons and will show the outcome. The same holds for a digest, which is about several
         // approvals.
         if (message.Template is MessageTemplates.Progress or MessageTemplates.Undelivered or MessageTemplates.Digest
-            or MessageTemplates.Decided or MessageTemplates.Failed)
+            or MessageTemplates.Decided)
             return new SendResult.Delivered(message.Reference);
         return new SendResult.Delivered(string.Join(',', (await TakeButtonsAsync(earlier, message, cancellationToken)).Prepend(posted)));
     }
 
-    /// <summary>Shows the present state in the messages that asked for a vote. Only the first of them may have buttons.</summary>
+    /// <summary>Shows the present state in the messages about votes and failures. Only the first may have buttons.</summary>
     private async Task<SendResult> CorrectAsync(IReadOnlyList<SlackReference> asking, OutgoingMessage message, CancellationToken cancellationToken)
     {
         SendResult? refusal = null;
         foreach (var card in asking)
         {
+            var isFirst = card == asking[0];
+            var showsState = isFirst || message.Approval is Approval.Decided;
+            await UpdateAsync(card, showsState ? SlackMessenger.PresentStateOf(message) : SlackMessenger.NewsOf(message), buttons: isFirst);
+        }
+
+        foreach (var failure in FailureMessages.In(message.Reference))
+            await UpdateAsync(failure, FailureMessages.PresentStateOf(message), buttons: false);
+        return refusal ?? new SendResult.Delivered(message.Reference);
+
+        async Task UpdateAsync(SlackReference card, OutgoingMessage content, bool buttons)
+        {
             try
             {
-                var isFirst = card == asking[0];
-                await messenger.UpdateAsync(
-                    card, isFirst || message.Approval is Approval.Decided ? SlackMessenger.PresentStateOf(message) : SlackMessenger.NewsOf(message), buttons: isFirst, cancellationToken);
+                await messenger.UpdateAsync(card, content, buttons, cancellationToken);
             }
             catch (SlackException refused) when (!SlackStatusClassifier.IsAboutEarlierMessage(refused.Error))
             {
                 refusal = refusal as SendResult.TryLater ?? refused.ToResult();
             }
         }
-
-        return refusal ?? new SendResult.Delivered(message.Reference);
     }
 
     /// <summary>Removes the buttons of the earlier messages, because the new one has them.</summary>

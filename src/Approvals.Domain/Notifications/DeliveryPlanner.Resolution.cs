@@ -32,7 +32,8 @@ public sealed partial class DeliveryPlanner
 
         return kind switch
         {
-            NotificationKind.Revoked or NotificationKind.ResultReported => false,
+            NotificationKind.Revoked => false,
+            NotificationKind.ResultReported => NotificationRelevance.IsOutdatedFailure(decided, kind),
             NotificationKind.Decided => !NotificationRelevance.IsOnlyInformed(decided, recipient) && !BypassesVoters(decided.Decision),
             NotificationKind.Commented => at < decided.Decision.At && !HasVoteInApproval(decided, recipient),
             NotificationKind.VoteCast => !HasVoteInApproval(decided, recipient),

@@ -2,6 +2,7 @@ using Approvals.Domain.Inbox;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Reporting;
 using Approvals.Domain.Requests;
 
 namespace Approvals.Domain.Notifications;
@@ -39,6 +40,10 @@ public static class NotificationRelevance
     /// <summary>True for the decision and for the later events that change what a message about the decision shows.</summary>
     public static bool IsOutcome(NotificationKind kind) =>
         kind is NotificationKind.Decided or NotificationKind.Revoked or NotificationKind.ResultReported;
+
+    /// <summary>True for the notification of a failure if a later attempt has succeeded. A success itself notifies nobody.</summary>
+    public static bool IsOutdatedFailure(Approval approval, NotificationKind kind) =>
+        kind == NotificationKind.ResultReported && approval is Approval.Decided { Result.Outcome: ResultOutcome.Succeeded };
 
     /// <summary>True if messages about the approval that were sent before the event do not show the present state any more.</summary>
     public static bool ChangesEarlierMessages(NotificationKind kind) =>

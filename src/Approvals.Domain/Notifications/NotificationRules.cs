@@ -32,6 +32,7 @@ public static class NotificationRules
         var overruled = new List<string>();
         foreach (var recorded in events)
         {
+            var repeatsResult = RepeatsResult(state, recorded);
             state = recorded.Version == after?.Version ? after : Evolver.Evolve(state, recorded);
             overruled.AddRange(Overruled(state, recorded));
             var endsWithVotes = recorded.Event is ApprovalEvent.Decided && ((Approval.Decided)state).Decision.EndsWithVotes();
@@ -39,6 +40,8 @@ public static class NotificationRules
                 notifications.AddRange(For(state, recorded with { Actor = voter }));
             else if (recorded.Event is ApprovalEvent.Requested && events[^1].Event is ApprovalEvent.Held)
                 notifications.AddRange(ForHeldCreation(state, recorded));
+            else if (repeatsResult)
+                notifications.Add(UpdateOf(state, recorded.Version));
             else if (!decides || recorded.Event is not ApprovalEvent.VoteCast)
                 notifications.AddRange(For(state, recorded, asksNobody: decides));
             else if (overruled.Count > 0)
@@ -81,13 +84,18 @@ public static class NotificationRules
         var wasNeverPending = started is Approval.Decided decided && decided.Decision.At == started.CreatedAt;
         if (wasNeverPending && IsApprovedForWaitingService(started) && !NotifiedUsers(started).Any())
             return [];
-        var update = new Notification(version, NotificationKind.ResultReported, Notification.Nobody)
-        {
-            Channels = [],
-            Priority = started.Request.Priority,
-        };
-        return [update];
+        return [UpdateOf(started, version)];
     }
+
+    /// <summary>Notifies nobody, but updates the messages that show the decision.</summary>
+    private static Notification UpdateOf(Approval approval, int version) =>
+        new(version, NotificationKind.ResultReported, Notification.Nobody) { Channels = [], Priority = approval.Request.Priority };
+
+    /// <summary>True if an attempt ended like the previous one. The link is ignored, because each attempt can have its own log.</summary>
+    private static bool RepeatsResult(Approval? before, RecordedEvent recorded) =>
+        recorded.Event is ApprovalEvent.ResultReported report
+        && before is Approval.Decided { Result: { } previous }
+        && (previous.Outcome, previous.ExitCode, previous.Message) == (report.Outcome, report.ExitCode, report.Message);
 
     /// <summary>A request that is ready when it is created asks for no vote. It is pending, so webhooks still learn of it.</summary>
     private static IReadOnlyList<Notification> ForHeldCreation(Approval created, RecordedEvent recorded)

@@ -73,8 +73,21 @@ public static class RestoreRules
             && ((later.WasUsed && (known is null || known.Request.Administration is not null))
                 || decided.Revocation is not null
                 || decided.Redemptions.Any(made => known?.RedemptionFor(made.Audience) is null)
-                || (decided.Result is not null && known?.Result is null)
+                || HasLostAttempt(known, decided)
                 || (decided.Allowance is not null && decided.Version > restored.Version && !decided.Erased));
+    }
+
+    /// <summary>
+    /// True if a result or a later attempt is missing. A lost first start does not count: a claim is carried over separately, and a start
+    /// without a claim can be replayed anyway.
+    /// </summary>
+    private static bool HasLostAttempt(Approval.Decided? known, Approval.Decided later)
+    {
+        if (later.Result is not { } result)
+            return false;
+        if (known?.Result is not { } knownResult)
+            return true;
+        return result.At > knownResult.At || (later.Version > known.Version && later.AttemptCount > known.AttemptCount);
     }
 
     /// <summary>Returns a ready request to its approvers if that happened after the backup.</summary>

@@ -81,6 +81,8 @@ internal static partial class LostChanges
         Events("used allowances", "'allowance-used', 'allowance-ended'", "The uses of these allowances are lost. They have ended:"),
         Events("redeemed approvals", "'redeemed'", "These requests were redeemed. Cancel any that are pending again:"),
         Events("reported results", "'result-reported'", "These requests had a result. Cancel any that are pending again:"),
+        new("starts without a claim", "approval_audit_log", "These requests were started. Check any that are pending again:",
+            $"SELECT p.approval_id {LostEvents} AND p.type = 'started' AND p.payload LIKE '%\"leavesUnclaimed\":true%'"),
         new("collected decisions", "collected_decisions", "These requests were used. Cancel any that are pending again:",
             """
             SELECT p.approval_id FROM collected_decisions p LEFT JOIN {restored} r ON r.approval_id = p.approval_id

@@ -19,13 +19,13 @@ internal sealed class RestrictionLog(ILogger log)
     /// <summary>True if <see cref="Write(JournalEntry)"/> may log something.</summary>
     public static bool Concerns(JournalEntry entry) =>
         entry.Start is not null
-        || entry.Rows.Any(row => row.Type is "revoked" or "erased" or "vote-retracted" or "delegation-revoked")
+        || entry.Rows.Any(row => row.Type is "started" or "revoked" or "erased" or "vote-retracted" or "delegation-revoked")
         || entry.Votes.Any(vote => vote.Verdict == VoteRowVerdict.Reject)
         || (!entry.IsCheck && entry.After is Approval.Decided { Decision.Outcome: not Outcome.Approved });
 
     public void Write(JournalEntry entry)
     {
-        if (entry.Start is { IsFirst: true })
+        if (entry.Start is { IsFirst: true } || entry.Rows.Any(row => row.Type == "started"))
             WriteUse(entry.Id);
         foreach (var row in entry.Rows)
         {

@@ -155,7 +155,10 @@ internal sealed class ReadModelTables(SqlDialect dialect)
                 $"{QueryOf(table)} {dialect.In("@ids")}", new { ids },
                 row => (Id: row.GetGuid(0), Values: Enumerable.Range(0, row.FieldCount).Select(i => row.IsDBNull(i) ? null : row.GetValue(i)).ToArray()), cancellationToken);
             var stored = rows.ToLookup(row => row.Id, row => row.Values);
-            found.AddRange(from pending in entries where TextOf(table, stored[pending.Entry.Id]) != TextOf(table, table.RowsOf(pending)) select (pending, table.Name));
+            found.AddRange(
+                from pending in entries
+                where TextOf(table, stored[pending.Entry.Id], isCheck) != TextOf(table, table.RowsOf(pending), isCheck)
+                select (pending, table.Name));
         }
 
         return found.ToLookup(different => different.Entry, different => different.Table);
@@ -223,8 +226,9 @@ internal sealed class ReadModelTables(SqlDialect dialect)
         : table == EntryTable.Words ? "SELECT approval_id, unnest(tsvector_to_array(words)) FROM approval_search WHERE approval_id"
         : "SELECT id, key, value FROM approval_requests, jsonb_each_text(tags) WHERE id";
 
-    private static string TextOf(EntryTable table, IEnumerable<object?[]> rows) => string.Join('\n', rows
-        .Select(values => string.Join('|', values.Select((value, i) => value is string text ? Normal(table.Columns[i], text) : TextOf(value))))
+    private static string TextOf(EntryTable table, IEnumerable<object?[]> rows, bool isCheck) => string.Join('\n', rows
+        .Select(values => values.Select((value, i) => value is string text ? Normal(table.Columns[i], text, isCheck) : TextOf(value)))
+        .Select(values => string.Join('|', values))
         .Order(StringComparer.Ordinal));
 
     private static string TextOf(object? value) => value switch
@@ -237,15 +241,23 @@ internal sealed class ReadModelTables(SqlDialect dialect)
     };
 
     /// <summary>Writes JSON as this version does, because an earlier one may have written it, and without the ids of recent commands, which the journal lacks.</summary>
-    private static string Normal(string column, string text) => column switch
+    private static string Normal(string column, string text, bool isCheck) => column switch
     {
         "tags" => string.Join(',', JsonSerializer.Deserialize<SortedDictionary<string, string>>(text)!),
         "request" => Again(text, Json.ApprovalRequest),
         "comments" => Again(text, Json.IReadOnlyListComment),
-        "state" => JsonSerializer.Serialize(JsonSerializer.Deserialize(text, Json.ApprovalSnapshot)! with { RecentCommands = null }, Json.ApprovalSnapshot),
+        "state" => NormalState(text, isCheck),
         "remarks" => Again(text, Json.Remarks),
         _ => text,
     };
+
+    /// <summary>Version 0.6.0 stores no attempts. That is no fault, so a check ignores them, but a rebuild adds them.</summary>
+    private static string NormalState(string text, bool isCheck)
+    {
+        var state = JsonSerializer.Deserialize(text, Json.ApprovalSnapshot)!;
+        state = state with { RecentCommands = null, LatestAttempt = isCheck ? null : state.LatestAttempt };
+        return JsonSerializer.Serialize(state, Json.ApprovalSnapshot);
+    }
 
     private static string Again<T>(string text, JsonTypeInfo<T> type) => JsonSerializer.Serialize(JsonSerializer.Deserialize(text, type)!, type);
 }

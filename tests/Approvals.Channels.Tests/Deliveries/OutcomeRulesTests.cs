@@ -4,6 +4,7 @@ using Approvals.Channels.Tests.Support;
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
+using Approvals.Domain.Reporting;
 using Approvals.Domain.Requests;
 using Approvals.Testing;
 
@@ -81,6 +82,27 @@ public sealed class OutcomeRulesTests
 
         outcome.Status.ShouldBe(DeliveryStatus.Failed);
         (outcome.IfAllFailed is { Count: > 0 }).ShouldBe(!updateOnly);
+    }
+
+    [Theory]
+    [InlineData(ResultOutcome.Succeeded, false, true)]
+    [InlineData(ResultOutcome.Succeeded, true, false)]
+    [InlineData(ResultOutcome.Failed, false, false)]
+    [InlineData(null, false, false)]
+    public void Delayed_failure_is_dropped_only_after_a_later_success(ResultOutcome? later, bool updateOnly, bool isDropped)
+    {
+        var slack = new FakeChannel("slack") { CorrectsMessages = true };
+        var options = new ChannelsOptions();
+        var rules = new OutcomeRules(new DeliveryPlanner(new ChannelDirectory([slack], options)), options, new Random(1));
+        var delivery = DeliveryOf(Messages.Retried(later), "slack", "ann", DateTimeOffset.UnixEpoch) with
+        {
+            Event = NotificationKind.ResultReported,
+            Template = MessageTemplates.Failed,
+            UpdateOnly = updateOnly,
+            Reference = "C1/1",
+        };
+
+        (rules.OutcomeWithoutSending(delivery, slack)?.Status == DeliveryStatus.Dropped).ShouldBe(isDropped);
     }
 
     [Fact]

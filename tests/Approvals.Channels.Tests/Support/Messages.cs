@@ -56,6 +56,18 @@ internal static class Messages
         new ApprovalCommand.CastVote(Ann, Verdict.Approve),
         new ApprovalCommand.ReportResult(Requester, outcome) { ExitCode = 0, Message = message });
 
+    /// <summary>A failed action whose second attempt has started.</summary>
+    /// <param name="outcome">Null while that attempt runs.</param>
+    public static Approval Retried(ResultOutcome? outcome)
+    {
+        var failed = (Approval.Decided)Reported(ResultOutcome.Failed, "Disk full");
+        return failed with
+        {
+            LatestAttempt = new Attempt(2, failed.UpdatedAt, failed.Version, HasResult: outcome is not null),
+            Result = failed.Result! with { Outcome = outcome ?? ResultOutcome.Failed },
+        };
+    }
+
     public static OutgoingMessage About(
         Approval approval, string template = MessageTemplates.Requested, string? reference = null, string destination = "ann@example.com", string recipient = "user:ann@example.com") =>
         new()

@@ -31,6 +31,20 @@ public sealed class ResultMessageTests
         }
     }
 
+    [Fact]
+    public void Delayed_failure_says_that_the_next_attempt_has_started()
+    {
+        var model = Messages.ModelOf(Messages.About(Messages.Retried(outcome: null), MessageTemplates.Failed));
+
+        foreach (var text in TemplatePart.All.Where(part => part.Syntax != Syntax.Line).Select(RenderFailure))
+        {
+            text.ShouldContain("Started the second attempt since then.");
+            text.ShouldContain("Disk full");
+        }
+
+        string RenderFailure(TemplatePart part) => Store.Render(part, MessageTemplates.Failed, model);
+    }
+
     [Theory]
     [InlineData(ResultOutcome.Succeeded)]
     [InlineData(ResultOutcome.Failed)]

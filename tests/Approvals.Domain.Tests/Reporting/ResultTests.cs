@@ -4,6 +4,7 @@ using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Reporting;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Restoring;
 
 namespace Approvals.Domain.Tests.Reporting;
 
@@ -26,6 +27,8 @@ public sealed class ResultTests
         Message = "Disk full",
         Link = "https://ci.example.com/1",
     };
+
+    private static readonly ApprovalCommand.Start Run = new(Rita, "run") { ReportsResult = true };
 
     [Fact]
     public void Result_is_recorded_and_the_approval_stays_valid()
@@ -127,6 +130,27 @@ public sealed class ResultTests
         RecipientsOf(Granted(), Failure with { Outcome = ResultOutcome.Succeeded }).ShouldBe([Notification.Nobody]);
 
     [Fact]
+    public void Failure_that_equals_the_previous_one_only_updates_earlier_messages()
+    {
+        RecipientsOf(Retrying(), Failure with { Link = "https://ci.example.com/2" }).ShouldBe([Notification.Nobody]);
+        RecipientsOf(Retrying(), Failure with { Message = "No network" }).ShouldBe(["user:bob", "user:ann", "user:ivy"]);
+    }
+
+    [Fact]
+    public void Restore_revokes_an_approval_whose_later_attempt_cannot_be_repeated()
+    {
+        var failed = Granted().When(Run).When(Failure).Decision();
+        var retrying = Retrying().Decision();
+        var succeeded = Retrying().When(Failure with { Outcome = ResultOutcome.Succeeded }).Decision();
+
+        IsRevokedByRestore(failed, retrying).ShouldBeTrue();
+        IsRevokedByRestore(retrying, succeeded).ShouldBeTrue();
+        IsRevokedByRestore(succeeded, succeeded).ShouldBeFalse();
+        IsRevokedByRestore(succeeded, failed).ShouldBeFalse();
+        IsRevokedByRestore(Granted().Decision(), Granted().When(Run with { LeavesUnclaimed = true }).Decision()).ShouldBeFalse();
+    }
+
+    [Fact]
     public void In_app_only_choice_of_an_earlier_version_covers_failures()
     {
         var stored = PersonalPreferences.Events.Keys.Where(name => name != "resultReported")
@@ -142,6 +166,12 @@ public sealed class ResultTests
         var before = scenario.Approval;
         return NotificationRules.ForCommit(before, scenario.When(report).Last!.Events).Select(notification => notification.Recipient);
     }
+
+    private static bool IsRevokedByRestore(Approval backup, Approval lost) =>
+        RestoreRules.Restrict(backup, new LaterState(lost, LostEvents: null, WasUsed: false), [], lost.UpdatedAt).After
+            is Approval.Decided { Revocation: not null };
+
+    private static Scenario Retrying() => Granted().When(Run).When(Failure).After(TimeSpan.FromMinutes(1)).When(Run);
 
     /// <summary>Bob rejected, Ann approved, and Carl did not vote.</summary>
     private static Scenario Granted() => Given(Requested(Deployment), Rejected(Bob), Approved(Ann));

@@ -45,7 +45,7 @@ public sealed class ResultDeliveryTests
             await Eventually.Async(() => Shows(card, "Approved by") && WebhooksAbout(approval).Count == 2);
 
             Shows(card, "No start has been reported.").ShouldBeFalse();
-            (await approval.Post(Ci, "/collect")).Expect(200);
+            await StartAsync(approval);
             await Eventually.Async(() => Shows(card, "Started."));
 
             (await approval.Post(Ci, "/result", new { outcome, message = "<!channel> Three hosts" })).Expect(200);
@@ -57,11 +57,32 @@ public sealed class ResultDeliveryTests
             deliveries.Select(delivery => $"{delivery.GetProperty("channel")} {delivery.GetProperty("recipient")}")
                 .ShouldBe(outcome == "failed" ? ["slack user:ann@example.com"] : []);
             if (outcome == "failed")
-                await Eventually.Async(() => MessagesAbout(approval).Exists(message => Shows(message, "Failed: Deploy")));
+                await RetryAsync(approval);
             WebhooksAbout(approval).ShouldBe(["approvals.requested.v1", "approvals.decided.v1"]);
         }
 
         slack.Faults.ShouldBeEmpty();
+
+        async Task RetryAsync(Approval approval)
+        {
+            await Eventually.Async(() => MessagesAbout(approval).Exists(message => Shows(message, "Failed: Deploy")));
+            var messages = MessagesAbout(approval).FindAll(message => Shows(message, "Three hosts"));
+            await Eventually.Async(async () => !(await approval.Get(Ci, "/notifications")).Text
+                .Contains("\"status\":\"pending\"", StringComparison.Ordinal));
+
+            await StartAsync(approval);
+            await Eventually.Async(() => messages.TrueForAll(message => Shows(message, "Started the second attempt.")));
+            (await approval.Post(Ci, "/result", new { outcome = "succeeded" })).Expect(200);
+
+            await Eventually.Async(() => messages.TrueForAll(message => Shows(message, "succeeded on the second attempt")));
+            MessagesAbout(approval).FindAll(message => Shows(message, "Failed")).ShouldBeEmpty();
+        }
+
+        async Task StartAsync(Approval approval)
+        {
+            var path = $"/api/approvals/{approval.Id}/start";
+            (await service.SendAsync(Ci, HttpMethod.Post, path, new { reportsResult = true }, ("Idempotency-Key", "run"))).Expect(200);
+        }
 
         bool Shows(string message, string text) => slack.Messages[message].ToString().Contains(text, StringComparison.Ordinal);
 

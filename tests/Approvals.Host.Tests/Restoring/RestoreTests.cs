@@ -219,6 +219,59 @@ public sealed class RestoreTests
         output.ShouldMatch($@"cannot run twice:\s+{announced[^36..]}");
     }
 
+    [MatrixTheory]
+    [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
+    public async Task Lost_attempts_return_and_a_lost_replay_keeps_the_order(string provider)
+    {
+        await using var server = new RestoredSite(provider);
+        await server.StartAsync();
+        var body = new { title = "Deploy", approvers = (string[])["user:ann"], concurrency = "production" };
+        var replay = new { claim = false, reportsResult = true };
+        var older = await AskAsync(server, body);
+        await SendAsync(server, Ann, HttpMethod.Post, older + "/approve");
+        var newer = await AskAsync(server, body);
+        await SendAsync(server, Ann, HttpMethod.Post, newer + "/approve");
+        var pending = await AskAsync(server, body with { concurrency = "staging" });
+        await server.BackUpAsync();
+        foreach (var outcome in (string[])["failed", "succeeded"])
+        {
+            await SendAsync(server, Root, HttpMethod.Post, newer + "/start", replay);
+            await SendAsync(server, Root, HttpMethod.Post, newer + "/result", new { outcome });
+        }
+
+        await SendAsync(server, Ann, HttpMethod.Post, pending + "/approve");
+        await SendAsync(server, Root, HttpMethod.Post, pending + "/start", new { claim = false });
+
+        await server.RestoreAsync();
+
+        var restored = await ReadAsync(server, newer);
+        restored.GetProperty("attempts").GetInt32().ShouldBe(2);
+        restored.GetProperty("result").GetProperty("outcome").GetString().ShouldBe("succeeded");
+        (await server.Site.CallAsync(Root, HttpMethod.Post, older + "/start", replay)).Text.ShouldContain("superseded");
+        await SendAsync(server, Root, HttpMethod.Post, newer + "/start", replay);
+        (await ReadAsync(server, pending)).GetProperty("status").GetString().ShouldBe("pending");
+        await ExportCheck.RunAsync(server.Site.Host.Url);
+    }
+
+    [Fact]
+    public async Task State_that_the_previous_release_stored_without_its_attempt_is_no_fault()
+    {
+        await using var server = new RestoredSite("sqlite");
+        await server.StartAsync();
+        var path = await AskAsync(server, new { title = "Deploy", approvers = (string[])["user:ann"] });
+        await SendAsync(server, Ann, HttpMethod.Post, path + "/approve");
+        await SendAsync(server, Root, HttpMethod.Post, path + "/start", new { claim = false });
+        await server.Site.SqlAsync("UPDATE approval_requests SET state = json_remove(state, '$.latestAttempt')");
+        await server.StopAsync();
+
+        (await server.RunAsync("audit", "verify")).ShouldContain(" 0 faults");
+        (await server.RunAsync("rebuild", "--check")).ShouldContain(" 0 different");
+        await server.RunAsync("rebuild");
+
+        await server.StartAsync();
+        (await ReadAsync(server, path)).GetProperty("attempts").GetInt32().ShouldBe(1);
+    }
+
     private static IEnumerable<string> Breaches(JsonElement atBackup, JsonElement before, JsonElement after, List<string> erasedPeople)
     {
         var isOpen = Text(after, "effectiveStatus") is "pending" or "approved";

@@ -62,7 +62,7 @@ public static class MessageModel
             ["confirm"] = confirm is null ? null : ConfirmOf(confirm.Approve, confirm.Reject),
             ["deadline"] = (message.Approval as Approval.Pending)?.Deadline is { } deadline ? DisplayTime.Of(deadline, message.TimeZone) : null,
             ["decision"] = DecisionModel.Of(message, names),
-            ["result"] = ResultModel.Of(message.Approval, names, message.TimeZone),
+            ["result"] = ResultModel.Of(message, names),
             ["count"] = message.Digest.Count,
             ["items"] = message.Digest.TakeLast(mostItems)
                 .Select(item => ItemOf(item, link, names, message.TimeZone, cancellationToken)).ToList<object?>(),
@@ -167,7 +167,7 @@ internal static class EventSentence
             NotificationKind.Revoked when summary.Revocation is { } revocation => revocation.Text.ToText(names),
             NotificationKind.Decided or NotificationKind.Held => summary.LatestDecision?.Text.ToText(names) ?? "A decision was made",
             NotificationKind.ResultReported when approval is Approval.Decided { Result: { } result } =>
-                ResultModel.SentenceOf(approval, result, names),
+                ResultModel.SentenceOf(message, result, names),
             NotificationKind.Undelivered => message.Problem!,
             _ => "The request was updated",
         };

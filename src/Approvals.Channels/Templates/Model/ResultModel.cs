@@ -2,6 +2,7 @@ using System.Globalization;
 using Approvals.Channels.Formatting;
 using Approvals.Common.Text;
 using Approvals.Domain;
+using Approvals.Domain.Notifications;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Reporting;
 
@@ -10,22 +11,30 @@ namespace Approvals.Channels.Templates.Model;
 /// <summary>The variables about a result, as docs/operate/delivery.md describes them.</summary>
 internal static class ResultModel
 {
-    /// <returns>Null if no result was reported.</returns>
-    public static Dictionary<string, object?>? Of(Approval approval, ShownNames names, TimeZoneInfo zone)
+    /// <returns>Null if no result was reported. While a later attempt runs, only the message about the failure has a result.</returns>
+    public static Dictionary<string, object?>? Of(OutgoingMessage message, ShownNames names)
     {
-        if (approval is not Approval.Decided { Result: { } result })
+        if (message.Approval is not Approval.Decided { Result: { } result } approval)
+            return null;
+        if (approval.CurrentResult is null && message.Template != MessageTemplates.Failed)
             return null;
         return new(StringComparer.Ordinal)
         {
             ["title"] = result.Outcome.ToString(),
             ["succeeded"] = result.Outcome == ResultOutcome.Succeeded,
-            ["report"] = SentenceOf(approval, result, names),
+            ["report"] = SentenceOf(message, result, names),
             ["exitCode"] = result.ExitCode?.ToString(CultureInfo.InvariantCulture),
             ["message"] = string.IsNullOrWhiteSpace(result.Message) ? null : Credentials.Mask(result.Message).Trim(),
-            ["at"] = DisplayTime.Of(result.At, zone),
+            ["at"] = DisplayTime.Of(result.At, message.TimeZone),
         };
     }
 
-    public static string SentenceOf(Approval approval, ReportedResult result, ShownNames names) =>
-        $"{names.Text(approval.Request.Requester)} {ResultText.Of(result.Outcome, result.ExitCode)}";
+    /// <summary>A delayed failure names the later attempt. It is still sent, because an equal failure notifies nobody.</summary>
+    public static string SentenceOf(OutgoingMessage message, ReportedResult result, ShownNames names)
+    {
+        var summary = message.Summarize();
+        var requester = names.Text(message.Approval.Request.Requester);
+        var report = $"{requester} {ResultText.Of(result.Outcome, result.ExitCode, summary.OnAttempt)}";
+        return summary.Retry is { } retry ? $"{report}. {retry} since then" : report;
+    }
 }
