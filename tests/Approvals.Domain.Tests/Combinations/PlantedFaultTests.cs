@@ -14,6 +14,8 @@ public sealed class PlantedFaultTests
     [InlineData(PlantedFault.StartIgnoresOtherRuns, "Several runs started")]
     [InlineData(PlantedFault.StartIgnoresNewerRuns, "started after a newer")]
     [InlineData(PlantedFault.StartIgnoresRunInProgress, "while another run held")]
+    [InlineData(PlantedFault.ReplayIgnoresNewerRuns, "started after a newer")]
+    [InlineData(PlantedFault.RetryRecordsNoEvent, "starts instead of")]
     [InlineData(PlantedFault.ResultFreesNothing, "holds its group")]
     [InlineData(PlantedFault.StartTimeIsDropped, "approved before its start time")]
     [InlineData(PlantedFault.ExemptionReachesEveryRequest, "approved during a freeze")]

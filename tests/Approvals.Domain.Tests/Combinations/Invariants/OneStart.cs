@@ -2,7 +2,7 @@ using Approvals.Domain.Tests.Combinations.Simulation;
 
 namespace Approvals.Domain.Tests.Combinations.Invariants;
 
-/// <summary>An approval starts one run of its requester, in order, while it is valid and not frozen. The journal records it once.</summary>
+/// <summary>One run of the requester claims an approval. Starts are valid, in order and not frozen, and each attempt is recorded.</summary>
 internal static class OneStart
 {
     public static IEnumerable<string> Check(World world, TrackedRequest request)
@@ -14,7 +14,7 @@ internal static class OneStart
             yield return "The action started without a valid approval.";
         if (starts.Exists(start => start.By != request.Submission.Requester))
             yield return "Someone other than the requester started the action.";
-        if (starts.DistinctBy(start => start.Run).Count() > 1)
+        if (starts.Where(start => start.Claims).DistinctBy(start => start.Run).Count() > 1)
             yield return "Several runs started.";
         if (starts.Exists(start => start.WasSuperseded) || request.WasRedeemedOutOfOrder)
             yield return "The action started after a newer one of its group.";
@@ -23,9 +23,11 @@ internal static class OneStart
         if (world.Groups.Values.Any(group => group.Running.Any(running => running.Id == request.Id)) != request.HoldsGroup)
             yield return "The product and the model disagree on whether the request holds its group.";
 
-        var expected = starts.Count > 0 ? 1 : 0;
+        var expected = request.Attempts.RecordedStarts;
         var events = request.Ledger.Events.Count(recorded => recorded.Event is ApprovalEvent.Started);
         if (events != expected)
             yield return $"The journal has {events} starts instead of {expected}.";
+        if (ApprovalView.Of(request.State, world.Now).Attempts != request.Attempts.Outcomes.Count)
+            yield return "The request shows the wrong number of attempts.";
     }
 }

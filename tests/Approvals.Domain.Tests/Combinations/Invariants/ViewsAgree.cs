@@ -2,6 +2,7 @@ using System.Text.Json;
 using Approvals.Domain.Allowances;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Receipts;
+using Approvals.Domain.Reporting;
 using Approvals.Domain.Starting;
 using Approvals.Domain.Tests.Combinations.Simulation;
 
@@ -58,6 +59,8 @@ internal static class ViewsAgree
         var voters = Cast.Names.Select(world.CallerOf);
         var redeemed = world.Try(request, Redemptions.Of(requester, "unused audience"));
         var isRedeemable = !request.Submission.HasOwnRules && !isErased;
+        var isUsedUp = request.IsCollected && request.Attempts.Current == ResultOutcome.Succeeded;
+        var allowsAttempt = status is EffectiveStatus.Approved && !isErased && !hasSuccessor && !isUsedUp;
         var recorded = request.Ledger.Decision?.Outcome.ToString() ?? nameof(ApprovalStatus.Pending);
         return
         [
@@ -74,6 +77,7 @@ internal static class ViewsAgree
             ("the Approve button", voters.All(by => IsAsked(AvailableActions.Of(read, by, world.Now)) == request.Inbox.Lists(by))),
             ("the Cancel button", actions.Cancel.IsOpen == (status is EffectiveStatus.Pending)),
             ("the Revoke button", actions.RevokeApproval.IsOpen == (status is EffectiveStatus.Approved or EffectiveStatus.Expired)),
+            ("a further attempt", (read is Approval.Decided valid && AttemptRules.IsAttemptPossible(valid, world.Now)) == allowsAttempt),
             ("redeeming", redeemed.Changed == (isRedeemable && !hasSuccessor && current is EffectiveStatus.Approved)),
             ("its allowance", AllowanceRow.Of(request.State).Count == 0 || status is EffectiveStatus.Approved or EffectiveStatus.Expired),
         ];
@@ -86,6 +90,8 @@ internal static class ViewsAgree
     private static EffectiveStatus StatusForPrograms(World world, TrackedRequest request, EffectiveStatus status)
     {
         if (request.IsApproved && (request.Ledger.Has<ApprovalEvent.Erased>() || world.IsSuperseded(request)))
+            return EffectiveStatus.Revoked;
+        if (request.IsOnlyReplayed && world.HasSuccessor(request, run: null))
             return EffectiveStatus.Revoked;
         return status is EffectiveStatus.Approved && world.IsFrozen(request) ? EffectiveStatus.Pending : status;
     }

@@ -10,19 +10,27 @@ internal static class ModelOrder
     /// <summary>True for an unused approval after which a newer one has started.</summary>
     public static bool IsSuperseded(this World world, TrackedRequest request)
     {
-        var isUsed = request.IsCollected
+        var isUsed = request.Starts.Count > 0
             || request.Ledger.Has<ApprovalEvent.Redeemed>()
             || request.Ledger.Has<ApprovalEvent.ResultReported>();
         return request.IsApproved && !isUsed && world.HasSuccessor(request, run: null);
     }
 
     public static TrackedRequest? RunningBeside(this World world, TrackedRequest request, string? run) =>
-        PeersOf(world, request).FirstOrDefault(peer => peer.HoldsGroup && peer.Run != run);
+        PeersOf(world, request).FirstOrDefault(peer => peer != request && peer.HoldsGroup && peer.HoldingRun != run);
 
     public static void RecordRedemption(this World world, TrackedRequest request)
     {
         request.WasRedeemedOutOfOrder |= world.HasSuccessor(request, request.Run);
-        request.OrderedRuns.Add(request.Run ?? $"token of {request.Id}");
+        world.RecordOrder(request, request.Run ?? $"token of {request.Id}");
+    }
+
+    /// <summary>The run that claims the newest request takes over its earlier replays and redemptions.</summary>
+    public static void RecordOrder(this World world, TrackedRequest request, string run)
+    {
+        if (!world.HasSuccessor(request, run: null))
+            request.OrderedRuns.Clear();
+        request.OrderedRuns.Add(run);
     }
 
     public static IEnumerable<TrackedRequest> PeersOf(this World world, TrackedRequest request) =>

@@ -47,6 +47,7 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
         new(6, next => next.Lift()),
         new(2, next => next.Exempt()),
         new(5, next => next.Start()),
+        new(1, next => next.Retry()),
         new(4, next => next.Submit()),
     ];
 
@@ -54,6 +55,7 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
     [
         new(30, next => next.Deploy()),
         new(15, next => next.Start()),
+        new(3, next => next.Retry()),
         new(10, next => next.Release()),
         new(3, next => next.ReleaseOwn()),
     ];
@@ -197,9 +199,25 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
         // Requests with the same key are one run, so deployments mostly use their own.
         if (hasDeployments && !random.OneIn(3))
             run += request.Submission.Number;
-        var holds = !random.OneIn(3);
-        var text = $"{sender} starts run {run}{(holds ? " with a result" : "")}";
-        return On(request, text, (current, found) => current.Start(found, sender, run, holds));
+        return Start(request, sender, run, holds: !random.OneIn(3), claims: !random.OneIn(4));
+    }
+
+    private static Step Start(TrackedRequest request, Principal sender, string run, bool holds, bool claims)
+    {
+        var text = $"{sender} starts run {run}{(holds ? " with a result" : "")}{(claims ? "" : " without a claim")}";
+        return On(request, text, (current, found) => current.Start(found, sender, run, holds, claims));
+    }
+
+    /// <summary>Starts an attempt, and plans its result and the next start, because single steps rarely form that sequence.</summary>
+    private Step Retry()
+    {
+        var request = Approved();
+        var sender = request.Submission.Requester;
+        var outcome = random.OneIn(4) ? ResultOutcome.Succeeded : ResultOutcome.Failed;
+        var start = Start(request, sender, $"a{request.Submission.Number}", holds: true, claims: !random.OneIn(3));
+        planned.Enqueue(() => ReportResult(request, sender, outcome));
+        planned.Enqueue(() => start);
+        return start;
     }
 
     private Step ReleaseOwn()
@@ -333,8 +351,11 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
         var request = random.OneIn(4) ? random.Pick([.. world.Requests]) : Approved();
         var sender = random.OneIn(4) ? random.Pick(Cast.Names) : request.Submission.Requester;
         var outcome = random.OneIn(2) ? ResultOutcome.Succeeded : ResultOutcome.Failed;
-        return On(request, $"{sender} reports {outcome}", (current, found) => current.Report(found, sender, outcome));
+        return ReportResult(request, sender, outcome);
     }
+
+    private static Step ReportResult(TrackedRequest request, Principal sender, ResultOutcome outcome) =>
+        On(request, $"{sender} reports {outcome}", (current, found) => current.Report(found, sender, outcome));
 
     private Step Erase()
     {

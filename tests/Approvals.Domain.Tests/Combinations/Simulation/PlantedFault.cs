@@ -10,6 +10,8 @@ public enum PlantedFault
     StartIgnoresOtherRuns,
     StartIgnoresNewerRuns,
     StartIgnoresRunInProgress,
+    ReplayIgnoresNewerRuns,
+    RetryRecordsNoEvent,
     ResultFreesNothing,
     StartTimeIsDropped,
     ExemptionReachesEveryRequest,

@@ -8,28 +8,37 @@ namespace Approvals.Domain.Tests.Combinations.Simulation;
 /// <summary>Like <see cref="Services"/>, for starts.</summary>
 internal static class StartServices
 {
-    public static string? Start(this World world, TrackedRequest request, Principal sender, string key, bool reportsResult)
+    public static string? Start(this World world, TrackedRequest request, Principal sender, string key, bool reportsResult, bool claims)
     {
-        var run = $"{sender} {key}";
-        var command = new ApprovalCommand.Start(world.CallerOf(sender), run) { ReportsResult = reportsResult };
+        var command = new ApprovalCommand.Start(world.CallerOf(sender), $"{sender} {key}")
+        {
+            ReportsResult = reportsResult,
+            LeavesUnclaimed = !claims,
+        };
+        var run = claims ? command.Run : request.Run ?? $"replays of {request.Id}";
         var freezes = world.Fault == PlantedFault.StartIgnoresFreezes ? FreezeSet.None : world.Snapshot;
         // An entity applies due timers first, and those may need evidence.
         world.Send(request, new ApprovalCommand.RunDueTimers());
-        var state = WithFault(world, world.WithGroup(request.State)!, run);
+        var state = WithFault(world, world.WithGroup(request.State)!, command);
         var result = Decider.Decide(request.Id, state, StartFacts.LoadedWith(state, freezes), command, world.Now);
         if (result.Refusal is { } refusal)
             return refusal.Detail;
 
         var isWithdrawn = request.Ledger.Has<ApprovalEvent.Revoked>() || request.Ledger.Has<ApprovalEvent.Erased>();
-        request.Starts.Add(new AllowedStart(sender, run)
+        var start = new AllowedStart(sender, run)
         {
+            Claims = claims,
+            ReportsResult = reportsResult,
             WasFrozen = world.IsFrozen(request),
             WasValid = request.IsApproved && !isWithdrawn && !request.IsExpiredAt(world.Now),
             WasSuperseded = world.HasSuccessor(request, run),
             OverlapsRun = world.RunningBeside(request, run) is not null,
-        });
-        request.OrderedRuns.Add(run);
-        request.HoldsGroup |= reportsResult && request.Group is not null;
+        };
+        request.Attempts.Start(start, isFirstClaim: claims && !request.IsCollected);
+        request.Starts.Add(start);
+        world.RecordOrder(request, run);
+        if (reportsResult && request.Group is not null)
+            request.HoldingRun = run;
         world.Save(request, result);
         return null;
     }
@@ -43,7 +52,9 @@ internal static class StartServices
             groups.ForEach(group => world.Groups[group.Key] = group.Value);
         // A requester whose name was erased is refused like a stranger.
         if (sender == request.Submission.Requester && refusal?.Code is not (RefusalCode.NotFound or RefusalCode.Forbidden))
-            request.HoldsGroup = false;
+            request.HoldingRun = null;
+        if (refusal?.Code is null or RefusalCode.AlreadyReported)
+            request.Attempts.Report(outcome);
         return refusal?.Detail;
     }
 
@@ -52,8 +63,8 @@ internal static class StartServices
         if (world.RunningBeside(waiting, waiting.Run) is not { } running)
             return "No run is in progress.";
         var result = world.Send(waiting, new ApprovalCommand.ReleaseRun(world.CallerOf(sender), running.Id, "It died"));
-        foreach (var peer in world.PeersOf(waiting).Where(peer => result.Refusal is null && peer.Run == running.Run))
-            peer.HoldsGroup = false;
+        if (result.Refusal is null)
+            EndRun(world, running);
         return result.Refusal?.Detail;
     }
 
@@ -62,19 +73,29 @@ internal static class StartServices
         var result = world.Send(running, new ApprovalCommand.ReleaseRun(world.CallerOf(sender), running.Id, "It died"));
         if (result.Refusal is not null || !running.HoldsGroup)
             return result.Refusal?.Detail;
-        foreach (var peer in world.PeersOf(running).Where(peer => peer.Run == running.Run))
-            peer.HoldsGroup = false;
+        EndRun(world, running);
         return null;
     }
 
-    private static Approval WithFault(World world, Approval state, string run) => (world.Fault, state) switch
+    private static void EndRun(World world, TrackedRequest running)
+    {
+        var run = running.HoldingRun;
+        foreach (var peer in world.PeersOf(running).Where(peer => peer.HoldingRun == run))
+            peer.HoldingRun = null;
+    }
+
+    private static Approval WithFault(World world, Approval state, ApprovalCommand.Start start) => (world.Fault, state) switch
     {
         (PlantedFault.StartIgnoresRevocation, Approval.Decided decided) => decided with { Revocation = null },
         (PlantedFault.StartIgnoresOtherRuns, Approval.Decided decided) => decided with { CollectedBy = null },
         (PlantedFault.StartIgnoresNewerRuns, { Group: { } group }) =>
             state with { Group = group with { Newest = null, NewestOfOtherRun = null } },
         (PlantedFault.StartIgnoresRunInProgress, { Group: { } group }) =>
-            state with { Group = group with { Running = [.. group.Running.Select(running => running with { Run = run })] } },
+            state with { Group = group with { Running = [.. group.Running.Select(running => running with { Run = start.Run })] } },
+        (PlantedFault.ReplayIgnoresNewerRuns, { Group: { } group }) when start.LeavesUnclaimed =>
+            state with { Group = group with { Newest = null, NewestOfOtherRun = null } },
+        (PlantedFault.RetryRecordsNoEvent, Approval.Decided { LatestAttempt: { } attempt } decided) =>
+            decided with { LatestAttempt = attempt with { HasResult = false } },
         _ => state,
     };
 }

@@ -44,8 +44,10 @@ internal sealed class TrackedRequest(Guid id, Submission submission, NamedPolicy
     /// <summary>Every start that the service has allowed, including repeats.</summary>
     public List<AllowedStart> Starts { get; } = [];
 
-    /// <summary>The run that has the approval; null before the first start.</summary>
-    public string? Run => Starts.FirstOrDefault()?.Run;
+    /// <summary>The run that has claimed the approval; null if none has.</summary>
+    public string? Run => Starts.Find(start => start.Claims)?.Run;
+
+    public ModelAttempts Attempts { get; } = new();
 
     /// <summary>Identifies the concurrency group; null if there is none.</summary>
     public string? Group { get; init; }
@@ -53,11 +55,17 @@ internal sealed class TrackedRequest(Guid id, Submission submission, NamedPolicy
     /// <summary>The runs whose start or redemption counts for the order.</summary>
     public HashSet<string> OrderedRuns { get; } = new(StringComparer.Ordinal);
 
-    public bool HoldsGroup { get; set; }
+    /// <summary>The run with which the request holds its group; null if it does not.</summary>
+    public string? HoldingRun { get; set; }
+
+    public bool HoldsGroup => HoldingRun is not null;
 
     public bool WasRedeemedOutOfOrder { get; set; }
 
-    public bool IsCollected => Starts.Count > 0;
+    public bool IsCollected => Run is not null;
+
+    /// <summary>A replay that follows a result, and promises none, opens no attempt and is not recorded.</summary>
+    public bool IsOnlyReplayed => Attempts.RecordedStarts > 0 && !IsCollected && !Ledger.Has<ApprovalEvent.Redeemed>();
 
     public bool IsReady => IsPending && Ledger.ReadyCause is not null;
 

@@ -1,0 +1,33 @@
+using Approvals.Domain.Reporting;
+
+namespace Approvals.Domain.Tests.Combinations.Simulation;
+
+/// <summary>The attempts of one request, derived only from the calls that its requester made.</summary>
+internal sealed class ModelAttempts
+{
+    /// <summary>The outcome of each attempt; null until the attempt reports one.</summary>
+    public List<ResultOutcome?> Outcomes { get; } = [];
+
+    /// <summary>How many starts the journal must have: one for each started attempt, and one for a claim during an attempt.</summary>
+    public int RecordedStarts { get; private set; }
+
+    public ResultOutcome? Current => Outcomes.LastOrDefault();
+
+    public void Start(AllowedStart start, bool isFirstClaim)
+    {
+        var repeatsAction = Current == ResultOutcome.Failed || !start.Claims || isFirstClaim;
+        var opensAttempt = Outcomes.Count == 0 || (Current is not null && start.ReportsResult && repeatsAction);
+        if (opensAttempt)
+            Outcomes.Add(null);
+        if (opensAttempt || isFirstClaim)
+            RecordedStarts++;
+    }
+
+    /// <summary>A result without a start is an attempt too. An attempt keeps its first result.</summary>
+    public void Report(ResultOutcome outcome)
+    {
+        if (Outcomes.Count == 0)
+            Outcomes.Add(null);
+        Outcomes[^1] ??= outcome;
+    }
+}
