@@ -13,6 +13,8 @@ public sealed class OrderCheckerTests
     [Theory]
     [InlineData("start0 start1", "had not ended")]
     [InlineData("start0 start1 result0", "had not ended")]
+    [InlineData("start0 result0 start0 start1", "had not ended")]
+    [InlineData("start0 result0 start0 result0 blocked1", "was not in progress")]
     [InlineData("start1 result1 start0", "started after the newer")]
     [InlineData("start0 result0 start1 start0", "started after the newer")]
     [InlineData("start0 result0 blocked1", "was not in progress")]
@@ -24,6 +26,7 @@ public sealed class OrderCheckerTests
     [Theory]
     [InlineData("start0 blocked1 result0 start1")]
     [InlineData("start0 blocked1 release1 start1")]
+    [InlineData("start0 result0 start0 blocked1 result0 start1")]
     [InlineData("start1 superseded0")]
     [InlineData("unanswered0 start0 result0 blocked1")]
     public void Checker_accepts_each_valid_history(string steps) => Check(steps).ShouldBeEmpty();

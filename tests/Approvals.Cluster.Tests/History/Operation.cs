@@ -20,8 +20,8 @@ internal sealed record Operation
 
     /// <summary>
     /// The label of a create or a policy version, the text of a comment, the delegate of a delegation, the outcome of an override, the uses
-    /// that a vote grants, the audience of a token, the message of a result, the policy of a freeze, the key of a lifted freeze, or the
-    /// request whose run is released.
+    /// that a vote grants, the audience of a token, the message of a result, the policy of a freeze, the key of a lifted freeze, the
+    /// request whose run is released, or <see cref="Checks.StartCheck.Replay"/>.
     /// </summary>
     public string? Argument { get; init; }
 

@@ -37,6 +37,8 @@ internal sealed class OperationReport(CheckedRun run)
         ("starts refused during another run", Starts((start, _) => start.Code == "in-progress")),
         ("starts refused after a newer run", Starts((start, _) => start.Code == "superseded")),
         ("old runs that could not ask again", run => run.Creates.Count(creates => creates.Any(create => create.Code == "superseded"))),
+        ("results of a later attempt", Requests(replay => replay.EventsOf("result-reported").Count() > 1)),
+        ("starts without a claim", Starts((start, _) => start is { Argument: Checks.StartCheck.Replay, End: End.Ok })),
         ("dead runs released", Requests(replay => replay.EventsOf("run-released").Any())),
         ("starts that raced a revocation on another node", Starts(RacedRevocation)),
         ("uses refused during a freeze", run => run.History.Operations.Count(operation => operation.Code == "frozen")),

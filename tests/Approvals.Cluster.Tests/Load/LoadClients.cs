@@ -45,6 +45,7 @@ internal sealed class LoadClients
         var order = new OrderClient(users, new RecordingClient(recorder, chooseEndpoint, Random.Shared), stop.Token)
         {
             ReleasesOwnRuns = !hasOlderNodes,
+            RetriesAndReplays = !hasOlderNodes,
         };
         this.clients.Add(AfterAsync(signedIn, order.RunAsync));
     }

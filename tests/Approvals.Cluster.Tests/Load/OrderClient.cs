@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Approvals.Cluster.Tests.History;
+using Approvals.Cluster.Tests.History.Checks;
 using Approvals.Cluster.Tests.Support;
 
 namespace Approvals.Cluster.Tests.Load;
@@ -12,9 +13,13 @@ internal sealed class OrderClient(LoadUsers users, RecordingClient client, Cance
     private readonly ConcurrentDictionary<Guid, bool> ended = new();
     private int labels;
     private int releases;
+    private int deployments;
 
     /// <summary>False beside version 0.6.0, which releases a run only through a waiting approval.</summary>
     public bool ReleasesOwnRuns { get; init; }
+
+    /// <summary>False beside version 0.6.0, which records one attempt, and refuses a start without a claim.</summary>
+    public bool RetriesAndReplays { get; init; }
 
     public async Task RunAsync()
     {
@@ -44,20 +49,27 @@ internal sealed class OrderClient(LoadUsers users, RecordingClient client, Cance
 
     private async Task DeployAsync(Deployment deployment)
     {
-        await client.PauseAsync(100, cancellationToken);
-        if (!await StartAsync(deployment))
-            return;
-        await client.PauseAsync(300, cancellationToken);
-        var result = On(Verb.ReportResult, deployment, "result");
-        await SendAsync(result with { Argument = "Done", Body = new { outcome = "succeeded", message = "Done" } });
+        for (var attempt = 0; attempt <= deployment.Failures; attempt++)
+        {
+            await client.PauseAsync(100, cancellationToken);
+            if (!await StartAsync(deployment))
+                break;
+            await client.PauseAsync(300, cancellationToken);
+            var (outcome, message) = attempt < deployment.Failures ? ("failed", $"Failure {attempt + 1}") : ("succeeded", "Done");
+            await SendAsync(On(Verb.ReportResult, deployment, "result") with { Argument = message, Body = new { outcome, message } });
+        }
+
         ended[deployment.Id] = true;
     }
 
     /// <returns>False if the run must not start.</returns>
     private async Task<bool> StartAsync(Deployment deployment)
     {
-        var key = $"run-{deployment.Id:N}";
-        var request = On(Verb.Start, deployment, "start?wait=1") with { Key = key, Body = new { reportsResult = true } };
+        var request = On(Verb.Start, deployment, "start?wait=1");
+        // Each replay keeps its new key, as another process would.
+        request = deployment.Replays
+            ? request with { Argument = StartCheck.Replay, Body = new { reportsResult = true, claim = false } }
+            : request with { Key = $"run-{deployment.Id:N}", Body = new { reportsResult = true } };
         while (true)
         {
             var start = await SendAsync(request);
@@ -83,10 +95,17 @@ internal sealed class OrderClient(LoadUsers users, RecordingClient client, Cance
             var create = await SendAsync(CreationOf(requester, approved.FindLast(earlier => earlier.By == requester)));
             var id = create.Approval ?? throw new InvalidOperationException($"{create} was refused with {create.Code}.");
             await SendAsync(On(Verb.Approve, new Deployment(id, users.Team(0)[0]), "approve"));
-            approved.Add(new Deployment(id, requester));
+            approved.Add(NextDeployment(id, requester));
         }
 
         return approved;
+    }
+
+    private Deployment NextDeployment(Guid id, Person requester)
+    {
+        var number = ++deployments;
+        var deployment = new Deployment(id, requester);
+        return RetriesAndReplays ? deployment with { Failures = number % 3, Replays = number % 2 == 0 } : deployment;
     }
 
     private async Task AskAgainTooLateAsync(Deployment superseded)
@@ -138,5 +157,12 @@ internal sealed class OrderClient(LoadUsers users, RecordingClient client, Cance
 
     private string NewLabel() => $"{Policy}-{Interlocked.Increment(ref labels)}";
 
-    private sealed record Deployment(Guid Id, Person By);
+    private sealed record Deployment(Guid Id, Person By)
+    {
+        /// <summary>How many attempts fail before one succeeds.</summary>
+        public int Failures { get; init; }
+
+        /// <summary>True if it starts without a claim.</summary>
+        public bool Replays { get; init; }
+    }
 }

@@ -34,7 +34,7 @@ internal static class OrderCheck
             {
                 if (older.Starts.Exists(start => start.End == End.Ok && start.Invoked > newer.Allowed!.Completed))
                     yield return $"{older.Id}: started after the newer {newer.Id}";
-                else if (!older.Ends.Exists(end => end.Invoked < newer.Allowed!.Completed))
+                else if (!older.MayHaveEndedBefore(newer.Allowed!))
                     yield return $"{older.Id}: had not ended when the newer {newer.Id} started";
             }
         }
@@ -61,8 +61,15 @@ internal static class OrderCheck
 
         public bool MayHaveStartedBefore(Operation other) => Starts.Exists(start => start.Invoked < other.Completed);
 
+        /// <summary>Every attempt needs its own end. An unanswered end can take effect at any later time.</summary>
+        public bool MayHaveEndedBefore(Operation other) => Starts.Where(start => start.End == End.Ok).All(start =>
+            Ends.Exists(end => end.Invoked < other.Completed && !end.WasAcknowledgedBefore(start.Invoked)));
+
         /// <summary>An unanswered start can arrive after the result. Like any repeat, it then holds the group again.</summary>
         public bool MayBlock(Operation other) => MayHaveStartedBefore(other)
-            && (Starts.Exists(start => start.End == End.Unknown) || !Ends.Exists(end => end.WasAcknowledgedBefore(other.Invoked)));
+            && (Starts.Exists(start => start.End == End.Unknown) || !HasEndedBefore(other));
+
+        private bool HasEndedBefore(Operation other) => Starts.Where(start => start.Invoked < other.Completed).All(start =>
+            Ends.Exists(end => end.Invoked > start.Invoked && end.WasAcknowledgedBefore(other.Invoked)));
     }
 }

@@ -1,6 +1,6 @@
 namespace Approvals.Cluster.Tests.History.Checks;
 
-/// <summary>An approval has at most one result, and only its requester reports it.</summary>
+/// <summary>An attempt has at most one result, and only the requester reports it.</summary>
 internal static class ResultCheck
 {
     public static IEnumerable<string> Breaches(CheckedRun run) => run.Replays.SelectMany(entry => Of(entry.Key, entry.Value));
@@ -8,8 +8,9 @@ internal static class ResultCheck
     private static IEnumerable<string> Of(Guid id, ApprovalReplay replay)
     {
         var results = replay.EventsOf("result-reported").ToList();
-        if (results.Count > 1)
-            yield return $"{id}: has {results.Count} results";
+        var starts = replay.EventsOf("started").ToList();
+        if (results.CountBy(result => starts.Count(started => started.Version < result.Version)).Any(attempt => attempt.Value > 1))
+            yield return $"{id}: has {results.Count} results, with no start in between";
         foreach (var result in results.Where(result => result.Actor != replay.Requester))
             yield return $"{id}: {result.Actor} reported a result, and is not the requester";
     }

@@ -1,11 +1,14 @@
 namespace Approvals.Cluster.Tests.History.Checks;
 
 /// <summary>
-/// An approval starts at most one run, never after its revocation, and the journal records that start once. <see cref="HoldCheck"/> finds a
-/// start during a freeze.
+/// At most one run claims an approval, nothing starts after its revocation, and the journal records each attempt once.
+/// <see cref="HoldCheck"/> finds a start during a freeze.
 /// </summary>
 internal static class StartCheck
 {
+    /// <summary>The argument of a start without a claim. The load never mixes these with claims on one approval.</summary>
+    public const string Replay = "replay";
+
     public static IEnumerable<string> Breaches(CheckedRun run) =>
         run.Replays.SelectMany(entry => Of(entry.Value, [.. run.On(entry.Key)]).Select(breach => $"{entry.Key}: {breach}"));
 
@@ -19,8 +22,9 @@ internal static class StartCheck
     private static IEnumerable<string> OfJournal(ApprovalReplay replay, List<Operation> starts)
     {
         var events = replay.EventsOf("started").ToList();
-        if (events.Count > 1)
-            yield return $"started {events.Count} times";
+        var results = replay.EventsOf("result-reported").ToList();
+        if (events.CountBy(started => results.Count(result => result.Version < started.Version)).Any(attempt => attempt.Value > 1))
+            yield return $"started {events.Count} times, with no result in between";
         foreach (var started in events)
         {
             if (replay.At(started.Version)!.IsRevoked)
@@ -33,15 +37,27 @@ internal static class StartCheck
     private static IEnumerable<string> OfResponses(ApprovalReplay replay, List<Operation> operations)
     {
         var allowed = operations.FindAll(start => start.End == End.Ok && IsStart(start) && !IsCollectedRefusal(start));
-        var runs = allowed.DistinctBy(start => start.Key).Count();
+        var runs = allowed.Where(start => start.Argument != Replay).DistinctBy(start => start.Key).Count();
         if (runs > 1)
             yield return $"{runs} runs were allowed to start";
+        foreach (var refused in operations.Where(start => start is { Argument: Replay, Code: "already-collected" }))
+            yield return $"{refused} was refused, although nothing had claimed the approval";
         foreach (var start in allowed)
         {
-            if (!replay.EventsOf("started").Any(started => started.Version <= start.Version))
-                yield return $"{start} was allowed, but the journal has no start";
+            var attempt = AttemptOf(start, replay, operations);
+            if (replay.EventsOf("started").Count(started => started.Version <= start.Version) < attempt)
+                yield return $"{start} was allowed, but the journal has no start for attempt {attempt}";
             if (operations.Exists(revoke => revoke.Verb == Verb.RevokeApproval && revoke.WasAcknowledgedBefore(start.Invoked)))
                 yield return $"{start} was allowed after a revocation";
         }
+    }
+
+    /// <summary>Only the runs of a concurrency group retry. Each of their results has its own message.</summary>
+    private static int AttemptOf(Operation start, ApprovalReplay replay, List<Operation> operations)
+    {
+        if (OrderCheck.GroupOf(replay) is null)
+            return 1;
+        var earlier = operations.Where(result => result.Verb == Verb.ReportResult && result.WasAcknowledgedBefore(start.Invoked));
+        return earlier.DistinctBy(result => result.Argument).Count() + 1;
     }
 }
