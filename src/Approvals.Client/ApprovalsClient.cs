@@ -97,7 +97,7 @@ public sealed class ApprovalsClient : IApprovalsClient
 
     /// <inheritdoc/>
     public Task<Approval> CreateAsync(CreateApproval request, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>
-        CreateOrRenewAsync(Call.Post("api/approvals", request, ClientJson.Default.CreateApproval, idempotencyKey), cancellationToken);
+        CreateOrRenewAsync(CreateCall(request, idempotencyKey), cancellationToken);
 
     /// <summary>Creates a request that the key finds until the request is collected or has expired. After that, the key asks again.</summary>
     /// <exception cref="ApprovalsException">409 <c>expired</c> or <c>revoked</c>, once. The next call creates a request.</exception>
@@ -112,8 +112,14 @@ public sealed class ApprovalsClient : IApprovalsClient
     internal static Call CreateUntilCollectedCall(CreateApproval request, string key, Guid? continued = null)
     {
         var continues = continued is null ? "" : $"&continues={continued:D}";
-        return Call.Post($"api/approvals?untilCollected=true{continues}", request, ClientJson.Default.CreateApproval, key);
+        return CreateCall(request, key, $"?untilCollected=true{continues}");
     }
+
+    internal static Call CreateCall(CreateApproval request, string? key, string query = "") =>
+        Call.Post($"api/approvals{query}", request, ClientJson.Default.CreateApproval, key) with
+        {
+            Enclosing = request?.Concurrency is null ? null : EnclosingApprovals.Value(),
+        };
 
     /// <inheritdoc/>
     public Task<Approval> CollectAsync(Guid id, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>

@@ -1,3 +1,4 @@
+using System.Net;
 using Approvals.Client.Contracts;
 using Approvals.Client.Transport;
 
@@ -49,9 +50,14 @@ internal static class OlderServers
             repeater.SendAsync(Call.Get($"api/approvals/{approval.Id:D}{route}"), ClientJson.Default.Approval, cancellationToken);
     }
 
+    /// <summary>True if a start failed because the server is older than 0.6.0.</summary>
+    public static bool LacksStart(ApprovalsException refusal) => refusal.Status == HttpStatusCode.NotFound && refusal.Problem?.Code is null;
+
+    /// <summary>True if a start failed because the server is older than 0.7.0, and so does not know the field <c>claim</c>.</summary>
+    public static bool LacksStartWithoutClaim(ApprovalsException refusal) => LacksStart(refusal) || IsUnknown("claim", refusal);
+
     /// <summary>True if a create failed because the server does not know the query parameter <c>continues</c>.</summary>
-    public static bool LacksContinues(ApprovalsException refusal) =>
-        refusal.Code == ErrorCodes.InvalidRequest && refusal.Problem?.Errors?.ContainsKey("continues") == true;
+    public static bool LacksContinues(ApprovalsException refusal) => IsUnknown("continues", refusal);
 
     /// <summary>True if a create failed because the server, or the request that has its key, does not know <c>execution</c>.</summary>
     public static bool LacksExecution(ApprovalsException refusal) => refusal.Code switch
@@ -72,6 +78,9 @@ internal static class OlderServers
 
     /// <summary>The code for a revocation that an older server stored, or that an older client sent.</summary>
     public static string? ReasonCodeOf(Revocation revocation) => WithdrawalCodeOf(revocation.Reason);
+
+    private static bool IsUnknown(string field, ApprovalsException refusal) =>
+        refusal.Code == ErrorCodes.InvalidRequest && refusal.Problem?.Errors?.ContainsKey(field) == true;
 
     private static string? WithdrawalCodeOf(string? reason) => reason switch
     {

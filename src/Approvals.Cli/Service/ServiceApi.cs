@@ -25,7 +25,7 @@ internal sealed class ServiceApi(HttpClient http, ApprovalsClientOptions options
     /// <summary>Creates a request. Unlike the client, it does not create another request if the key's approval has expired.</summary>
     public Task<Approval> CreateOnceAsync(CreateApproval request, string key, CancellationToken cancellationToken)
     {
-        var call = Call.Post("api/approvals", request, ClientJson.Default.CreateApproval, key);
+        var call = ApprovalsClient.CreateCall(request, key);
         return repeater.SendAsync(call, ClientJson.Default.Approval, cancellationToken);
     }
 

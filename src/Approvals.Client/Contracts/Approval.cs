@@ -169,8 +169,11 @@ public sealed record Approval
     /// <summary>False if the server is too old to say whether the approval was collected.</summary>
     internal bool IsCollectionKnown { get; private set; }
 
-    /// <summary>What happened when the approved action ran; null until the requester reports it.</summary>
+    /// <summary>The latest result of the approved action; null until the requester reports it.</summary>
     public ReportedResult? Result { get; set; }
+
+    /// <summary>How many attempts of the action have started; null before server 0.7.0.</summary>
+    public int? Attempts { get; set; }
 
     /// <summary>Why each conditional stage applies or was skipped; null without conditional stages, and for an item of a list.</summary>
     public IReadOnlyList<StageRouting>? Routing { get; set; }

@@ -1,3 +1,4 @@
 namespace Approvals.Client.Contracts;
 
-internal sealed record StartBody(bool ReportsResult);
+/// <param name="Claim">Null unless it is false, because a 0.6.0 server refuses the field.</param>
+internal sealed record StartBody(bool ReportsResult, bool? Claim = null);

@@ -15,23 +15,57 @@ internal static class StartCall
     public static async Task<Approval> SendAsync(
         Repeater repeater, Guid id, string runKey, bool reportsResult, CancellationToken cancellationToken)
     {
-        var path = $"api/approvals/{id:D}/start";
+        var path = PathOf(id);
         var call = reportsResult ? Call.Post(path, new StartBody(true), ClientJson.Default.StartBody, runKey) : Call.Post(path, runKey);
-        call = call with { Verify = RequireApprovedStatus };
         try
         {
-            return await repeater.SendAsync(call, ClientJson.Default.Approval, cancellationToken).ConfigureAwait(false);
+            return await ExchangeAsync(repeater, call, cancellationToken).ConfigureAwait(false);
         }
-        catch (ApprovalsException unknown) when (unknown.Status == HttpStatusCode.NotFound && unknown.Problem?.Code is null)
+        catch (ApprovalsException refusal) when (OlderServers.LacksStart(refusal))
         {
             // This is not remembered, because the next call can reach an upgraded node.
             return await OlderServers.StartAsync(repeater, id, runKey, cancellationToken).ConfigureAwait(false);
         }
-        catch (ApprovalsException refusal) when (DescriptionOf(refusal) is { } description)
+    }
+
+    /// <summary>Starts the action and records its order, but does not use up the approval. Only the requester can call it.</summary>
+    /// <param name="reportsResult">True if the run holds its concurrency group until it reports a result.</param>
+    /// <exception cref="ApprovalsException">The action must not start now. See <see cref="StartLoop.IsTemporary"/>.</exception>
+    public static async Task<Approval> SendWithoutClaimAsync(
+        Repeater repeater, Guid id, bool reportsResult, CancellationToken cancellationToken)
+    {
+        var call = Call.Post(PathOf(id), new StartBody(reportsResult, Claim: false), ClientJson.Default.StartBody);
+        try
         {
-            throw new ApprovalsException(description, refusal.Status, refusal.Problem! with { Detail = description }, refusal.RetryAfter);
+            return await ExchangeAsync(repeater, call, cancellationToken).ConfigureAwait(false);
+        }
+        catch (ApprovalsException refusal) when (OlderServers.LacksStartWithoutClaim(refusal))
+        {
+            return await ApprovalCheck.EnsureApprovedAsync(repeater, id, cancellationToken).ConfigureAwait(false);
+        }
+        catch (ApprovalsException refusal) when (refusal.Code == ErrorCodes.Superseded)
+        {
+            throw Reword(refusal, $"{refusal.Message} If a program has several named steps, set concurrency on the last one only.");
         }
     }
+
+    private static string PathOf(Guid id) => $"api/approvals/{id:D}/start";
+
+    private static async Task<Approval> ExchangeAsync(Repeater repeater, Call call, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var verified = call with { Verify = RequireApprovedStatus };
+            return await repeater.SendAsync(verified, ClientJson.Default.Approval, cancellationToken).ConfigureAwait(false);
+        }
+        catch (ApprovalsException refusal) when (DescriptionOf(refusal) is { } description)
+        {
+            throw Reword(refusal, description);
+        }
+    }
+
+    private static ApprovalsException Reword(ApprovalsException refusal, string message) =>
+        new(message, refusal.Status, refusal.Problem! with { Detail = message }, refusal.RetryAfter);
 
     private static void RequireApprovedStatus(HttpResponseMessage response)
     {

@@ -26,7 +26,11 @@ internal sealed class StartLoop(Exchange exchange, DecisionWaits waits, Approval
     public Task<Approval> TryStartAsync(Guid id, string runKey, bool reportsResult, CancellationToken cancellationToken) =>
         StartCall.SendAsync(once, id, runKey, reportsResult, cancellationToken);
 
-    /// <summary>The attempt of a caller that does not use up the approval.</summary>
+    /// <inheritdoc cref="StartCall.SendWithoutClaimAsync"/>
+    public Task<Approval> TryStartWithoutClaimAsync(Guid id, bool reportsResult, CancellationToken cancellationToken) =>
+        StartCall.SendWithoutClaimAsync(once, id, reportsResult, cancellationToken);
+
+    /// <summary>The attempt of a caller that only reads the approval.</summary>
     public Task<Approval> TryCheckAsync(Guid id, CancellationToken cancellationToken) =>
         ApprovalCheck.EnsureApprovedAsync(once, id, cancellationToken);
 

@@ -4,6 +4,7 @@ using System.Net.Http.Headers;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using Approvals.Client.Starting;
 
 namespace Approvals.Client.Transport;
 
@@ -28,6 +29,9 @@ internal sealed record Call(HttpMethod Method, string Path, byte[]? Body = null,
     /// <summary>One of <see cref="Contracts.ReasonCodes"/>. It is a header, because older servers refuse unknown fields.</summary>
     public string? ReasonCode { get; init; }
 
+    /// <summary>The value of the header <see cref="EnclosingApprovals.Header"/>.</summary>
+    public string? Enclosing { get; init; }
+
     /// <summary>Throws an <see cref="ApprovalsException"/> for a successful response that must not be accepted.</summary>
     public Action<HttpResponseMessage>? Verify { get; init; }
 
@@ -50,6 +54,8 @@ internal sealed record Call(HttpMethod Method, string Path, byte[]? Body = null,
             request.Headers.Add("Idempotency-Key", IdempotencyKey);
         if (ReasonCode is not null)
             request.Headers.Add("Approval-Reason-Code", ReasonCode);
+        if (Enclosing is not null)
+            request.Headers.Add(EnclosingApprovals.Header, Enclosing);
         if (Body is not null)
             request.Content = new WatchedBody(this, Body) { Headers = { ContentType = new MediaTypeHeaderValue("application/json") } };
         return request;
