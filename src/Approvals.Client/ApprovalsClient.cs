@@ -66,11 +66,11 @@ public sealed class ApprovalsClient : IApprovalsClient
 
     /// <inheritdoc/>
     public Task<Approval> StartAsync(Guid id, string? runKey = null, CancellationToken cancellationToken = default) =>
-        WaitAndStartAsync(id, runKey, reportsResult: false, cancellationToken);
+        singleUse.StartAsync(id, runKey, reportsResult: false, cancellationToken);
 
     /// <inheritdoc/>
     public Task<Approval> StartReportingResultAsync(Guid id, string? runKey = null, CancellationToken cancellationToken = default) =>
-        WaitAndStartAsync(id, runKey, reportsResult: true, cancellationToken);
+        singleUse.StartAsync(id, runKey, reportsResult: true, cancellationToken);
 
     /// <inheritdoc/>
     public Task<Approval> ReleaseAsync(Guid id, Guid running, string reason, CancellationToken cancellationToken = default) => ChangeAsync(
@@ -83,17 +83,6 @@ public sealed class ApprovalsClient : IApprovalsClient
     /// <summary>Like <see cref="StartAsync"/>, but throws instead of waiting, and retries only as other calls do.</summary>
     internal Task<Approval> StartNowAsync(Guid id, string runKey, CancellationToken cancellationToken) =>
         StartCall.SendAsync(repeater, id, runKey, reportsResult: false, cancellationToken);
-
-    private async Task<Approval> WaitAndStartAsync(Guid id, string? runKey, bool reportsResult, CancellationToken cancellationToken)
-    {
-        var reporter = new WaitReporter(options, id);
-        var started = await singleUse.Keys.UseAsync(id, runKey, RunAsync).ConfigureAwait(false);
-        options.Logger?.Started(id);
-        return started;
-
-        Task<Approval> RunAsync(string key) => Starts.RunAsync(
-            id, () => Starts.TryStartAsync(id, key, reportsResult, cancellationToken), reporter.Report, limit: null, cancellationToken);
-    }
 
     /// <inheritdoc/>
     public Task<Approval> CreateAsync(CreateApproval request, string? idempotencyKey = null, CancellationToken cancellationToken = default) =>

@@ -32,7 +32,7 @@ public static class ApprovalsClientServiceCollectionExtensions
         // The client is a singleton and keeps its handler, which renews its own connections.
         return services.AddHttpClient(nameof(ApprovalsClient))
             .ConfigureHttpClient((provider, http) => http.BaseAddress = Connections.RootOf(OptionsOf(provider).Address!))
-            .ConfigurePrimaryHttpMessageHandler(Connections.NewHandler)
+            .ConfigurePrimaryHttpMessageHandler(() => new StartWaitHandler(Connections.NewHandler()))
             .SetHandlerLifetime(Timeout.InfiniteTimeSpan);
     }
 

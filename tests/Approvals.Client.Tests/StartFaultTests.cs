@@ -26,10 +26,11 @@ public sealed class StartFaultTests : IAsyncLifetime
     public async Task DisposeAsync() => await service.DisposeAsync();
 
     [Fact]
-    public async Task Successful_start_is_one_call_that_names_the_version()
+    public async Task Successful_start_is_a_read_and_a_start_that_names_the_version()
     {
         await client.StartAsync(await ApprovedAsync());
-        service.Requests.ShouldHaveSingleItem().Headers["User-Agent"].ShouldMatch(@"^approvals-dotnet/\d+\.\d+\.\d+$");
+        Routes.ShouldBe(["read", "start"]);
+        service.Requests.Last().Headers["User-Agent"].ShouldMatch(@"^approvals-dotnet/\d+\.\d+\.\d+$");
     }
 
     [Fact]
@@ -57,9 +58,9 @@ public sealed class StartFaultTests : IAsyncLifetime
     public async Task Start_outlasts_an_outage_with_the_same_key()
     {
         var id = await ApprovedAsync();
-        Plan(LongOutage, Misbehaviour.Answer(503));
+        PlanForStart(LongOutage, Misbehaviour.Answer(503));
         await client.StartAsync(id);
-        service.Requests.Last().Key.ShouldBe(service.Requests.First().Key);
+        service.Requests.Last().Key.ShouldBe(service.Requests.First(request => request.Method == "POST").Key);
         lines.ShouldHaveSingleItem();
     }
 
@@ -67,9 +68,9 @@ public sealed class StartFaultTests : IAsyncLifetime
     public async Task Any_408_with_a_code_is_a_wait()
     {
         var id = await ApprovedAsync();
-        Plan(1, Misbehaviour.Answer(408, "in-progress"));
+        PlanForStart(1, Misbehaviour.Answer(408, "in-progress"));
         await client.StartAsync(id);
-        Routes.ShouldBe(["start", "decision", "start"]);
+        Routes.ShouldBe(["read", "start", "decision", "read", "start"]);
         lines.ShouldBe(["As planned."]);
     }
 
@@ -86,7 +87,7 @@ public sealed class StartFaultTests : IAsyncLifetime
     {
         var id = (await client.CreateAsync(Request)).Id;
         service.Decide(id, "rejected");
-        Plan(1, Misbehaviour.Page());
+        PlanForStart(1, Misbehaviour.Page());
         (await Should.ThrowAsync<ApprovalsException>(() => client.StartAsync(id))).Code.ShouldBe(ErrorCodes.NotApproved);
     }
 
@@ -94,10 +95,10 @@ public sealed class StartFaultTests : IAsyncLifetime
     public async Task Older_node_gets_the_same_key_and_is_not_remembered()
     {
         var id = await ApprovedAsync();
-        Plan(1, Misbehaviour.Answer(404));
+        PlanForStart(1, Misbehaviour.Answer(404));
         await client.StartAsync(id, "run");
         await client.StartAsync(id, "run");
-        Routes.ShouldBe(["start", "read", "collect", "read", "start"]);
+        Routes.ShouldBe(["read", "start", "read", "collect", "read", "read", "start"]);
         service.Requests.Where(request => request.Method == "POST").ShouldAllBe(request => request.Key == "run");
     }
 
@@ -107,6 +108,13 @@ public sealed class StartFaultTests : IAsyncLifetime
         service.Decide(id, "approved");
         service.Requests.Clear();
         return id;
+    }
+
+    /// <summary>Lets the read before the start succeed.</summary>
+    private void PlanForStart(int count, Misbehaviour misbehaviour)
+    {
+        Plan(1, Misbehaviour.None);
+        Plan(count, misbehaviour);
     }
 
     private void Plan(int count, Misbehaviour misbehaviour)

@@ -9,7 +9,7 @@ internal sealed class SingleUse(ApprovalsClient client, Exchange exchange, Appro
     /// <summary>With the default delays, these attempts take 30 to 60 seconds: a server can restart, and a wrong URL still fails.</summary>
     private const int CreateAttempts = 12;
 
-    public GateKeys Keys { get; } = new();
+    private readonly GateKeys keys = new();
 
     public async Task<Approval> AskAsync(CreateApproval request, string key, CancellationToken cancellationToken)
     {
@@ -21,15 +21,42 @@ internal sealed class SingleUse(ApprovalsClient client, Exchange exchange, Appro
                 await WaitAsync(asked, cancellationToken).ConfigureAwait(false);
             try
             {
-                var started = await client.StartAsync(asked.Id, runKey, cancellationToken).ConfigureAwait(false);
-                Keys.Add(started.Id, runKey);
+                var started = await WaitAndStartAsync(asked.Id, AttemptAsync, cancellationToken).ConfigureAwait(false);
+                keys.Add(started.Id, runKey);
                 return started;
             }
             catch (ApprovalsException used) when (used.Code == ErrorCodes.AlreadyCollected)
             {
                 // Another call with the same key has started first, so the key asks again.
             }
+
+            async Task<Approval> AttemptAsync()
+            {
+                // The wait for the decision has also waited for a freeze, so only another run can remain.
+                if (asked.Concurrency is not null)
+                    await client.Starts.EnsureNoWaitAsync(asked.Id, isNewRun: true, cancellationToken).ConfigureAwait(false);
+                return await client.Starts.TryStartAsync(asked.Id, runKey, reportsResult: false, cancellationToken).ConfigureAwait(false);
+            }
         }
+    }
+
+    public Task<Approval> StartAsync(Guid id, string? runKey, bool reportsResult, CancellationToken cancellationToken)
+    {
+        return keys.UseAsync(id, runKey, key => WaitAndStartAsync(id, () => AttemptAsync(key), cancellationToken));
+
+        async Task<Approval> AttemptAsync(string key)
+        {
+            await client.Starts.EnsureNoWaitAsync(id, isNewRun: runKey is null, cancellationToken).ConfigureAwait(false);
+            return await client.Starts.TryStartAsync(id, key, reportsResult, cancellationToken).ConfigureAwait(false);
+        }
+    }
+
+    private async Task<Approval> WaitAndStartAsync(Guid id, Func<Task<Approval>> attempt, CancellationToken cancellationToken)
+    {
+        var reporter = new WaitReporter(options, id);
+        var started = await client.Starts.RunAsync(id, attempt, reporter.Report, limit: null, cancellationToken).ConfigureAwait(false);
+        options.Logger?.Started(id);
+        return started;
     }
 
     private async Task<Approval> CreateAsync(CreateApproval request, string key, CancellationToken cancellationToken)

@@ -144,6 +144,7 @@ internal sealed class Exchange(HttpClient http, ApprovalsClientOptions options)
         if (token is not null)
             request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
         var response = await http.SendAsync(request, cancellationToken).ConfigureAwait(false);
+        StartWaitHandler.Restore(response);
         call.MayHaveBeenSent = true;
         if (response.IsSuccessStatusCode)
             RecordAcceptance();
