@@ -61,6 +61,30 @@ public sealed class ApprovalsClient : IApprovalsClient
     internal string PageOf(Guid id) => new Uri(http.BaseAddress!, $"approvals/{id:D}").GetComponents(UriComponents.HttpRequestUrl, UriFormat.UriEscaped);
 
     /// <inheritdoc/>
+    public Task RunAsync(
+        CreateApproval request,
+        Func<Approval, CancellationToken, Task> action,
+        string? resumeKey = null,
+        CancellationToken cancellationToken = default) => RunAsync(request, ApprovedAction.WithValue(action), resumeKey, cancellationToken);
+
+    /// <inheritdoc/>
+    public async Task<T> RunAsync<T>(
+        CreateApproval request,
+        Func<Approval, CancellationToken, Task<T>> action,
+        string? resumeKey = null,
+        CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(action);
+        var started = await singleUse.AskForRunAsync(request, resumeKey, cancellationToken).ConfigureAwait(false);
+        var reporter = new WaitReporter(options, started.Id);
+        return await ApprovedAction.RunAsync(started, action, SendAsync, reporter.Warn, cancellationToken).ConfigureAwait(false);
+
+        Task SendAsync(ResultReport result, CancellationToken limit) => started.Concurrency is null
+            ? ReportResultAsync(started.Id, result, limit)
+            : ReportResultPatientlyAsync(started.Id, result, reporter.Warn, limit);
+    }
+
+    /// <inheritdoc/>
     public Task<Approval> AskAsync(CreateApproval request, string? resumeKey = null, CancellationToken cancellationToken = default) =>
         singleUse.AskAsync(request, resumeKey ?? Guid.NewGuid().ToString("N"), cancellationToken);
 

@@ -16,4 +16,7 @@ internal static partial class ClientLog
 
     [LoggerMessage(4, LogLevel.Warning, "Retrying {Call} after the error {Code}: {Reason}")]
     public static partial void Retrying(this ILogger logger, string call, string code, string reason);
+
+    [LoggerMessage(5, LogLevel.Warning, "Approval {ApprovalId}: {Problem}")]
+    public static partial void ReportFailed(this ILogger logger, Guid approvalId, string problem);
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Approvals.Client.Contracts;
+using Approvals.Client.Starting;
 
 namespace Approvals.Client;
 
@@ -9,6 +10,47 @@ namespace Approvals.Client;
 /// </summary>
 public interface IApprovalsClient
 {
+    /// <summary>
+    /// Requests approval, waits for the decision, runs the action once, and reports its result. Newer runs with the same
+    /// <see cref="CreateApproval.Concurrency"/> wait until the action has stopped. An exception from the action is reported as a failure
+    /// and thrown again. A failure to report never changes the outcome of the call.
+    /// </summary>
+    /// <param name="request">What to decide, and who decides.</param>
+    /// <param name="action">Receives the approval and the cancellation token. It runs without a synchronization context.</param>
+    /// <param name="resumeKey">Lets a restarted program resume its request. See <see cref="AskAsync"/>.</param>
+    /// <param name="cancellationToken">
+    /// Ends the wait, and withdraws a pending request unless it has a <paramref name="resumeKey"/>. If the action is running, the call
+    /// waits until the action has stopped, and then reports its result.
+    /// </param>
+    /// <exception cref="ApprovalsException">The action must not run. See <see cref="AskAsync"/>.</exception>
+    Task RunAsync(
+        CreateApproval request,
+        Func<Approval, CancellationToken, Task> action,
+        string? resumeKey = null,
+        CancellationToken cancellationToken = default) => RunAsync(request, ApprovedAction.WithValue(action), resumeKey, cancellationToken);
+
+    /// <inheritdoc cref="RunAsync(CreateApproval, Func{Approval, CancellationToken, Task}, string, CancellationToken)"/>
+    /// <typeparam name="T">The type of the action's value.</typeparam>
+    /// <returns>The value that the action returned.</returns>
+    /// <remarks>
+    /// An implementation that does not define this method gets one that calls <see cref="AskAsync"/>, the action and
+    /// <see cref="ReportResultAsync"/>. In a concurrency group, it calls <see cref="StartReportingResultAsync"/> before the action.
+    /// </remarks>
+    async Task<T> RunAsync<T>(
+        CreateApproval request,
+        Func<Approval, CancellationToken, Task<T>> action,
+        string? resumeKey = null,
+        CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(action);
+        var started = await AskAsync(request, resumeKey, cancellationToken).ConfigureAwait(false);
+        if (started.Concurrency is not null)
+            started = await StartReportingResultAsync(started.Id, runKey: null, cancellationToken).ConfigureAwait(false);
+        return await ApprovedAction.RunAsync(started, action, SendAsync, Console.Error.WriteLine, cancellationToken).ConfigureAwait(false);
+
+        Task SendAsync(ResultReport result, CancellationToken limit) => ReportResultAsync(started.Id, result, limit);
+    }
+
     /// <summary>
     /// Requests approval, waits for the decision, and starts the action with <see cref="StartAsync"/>, so that no other call can use the
     /// approval. Run the action immediately after this call returns. An unavailable server has up to a minute to accept the request.

@@ -13,5 +13,7 @@ internal static class WithdrawalReasons
 
     public const string ProxyEnded = "The agent that asked has ended.";
 
+    public const string RunCancelled = "The program that waited for the decision was cancelled.";
+
     public const string UnneededByWorkflow = "No job of the workflow can use this approval any more.";
 }

@@ -51,6 +51,18 @@ public sealed class HostedClientTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Mock_runs_the_action()
+    {
+        var mock = Substitute.For<IApprovalsClient>();
+        mock.RunAsync(null!, null!).ReturnsForAnyArgs(call => call.Arg<Func<Approval, CancellationToken, Task>>()(null!, default));
+        var action = Substitute.For<Func<Approval, CancellationToken, Task>>();
+
+        await mock.RunAsync(Request, action);
+
+        action.ReceivedCalls().ShouldHaveSingleItem();
+    }
+
+    [Fact]
     public async Task Retry_link_and_start_are_logged()
     {
         var link = new TaskCompletionSource<Uri>();

@@ -102,6 +102,31 @@ public sealed class StartFaultTests : IAsyncLifetime
         service.Requests.Where(request => request.Method == "POST").ShouldAllBe(request => request.Key == "run");
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Failed_report_does_not_hide_the_outcome_of_the_action(bool fails)
+    {
+        var run = client.RunAsync(Request, (_, _) =>
+        {
+            Plan(LongOutage, Misbehaviour.Answer(503));
+            return fails ? throw new IOException() : Task.CompletedTask;
+        });
+        service.Decide(await service.PolledApprovalAsync(), "approved");
+
+        ((await Record.ExceptionAsync(() => run))?.GetType()).ShouldBe(fails ? typeof(IOException) : null);
+        lines.Last().ShouldContain("could not be reported");
+    }
+
+    [Fact]
+    public async Task Start_without_a_claim_only_checks_on_a_server_without_starts()
+    {
+        var id = await ApprovedAsync();
+        Plan(1, Misbehaviour.Answer(404));
+        await client.Starts.TryStartWithoutClaimAsync(id, reportsResult: false, default);
+        Routes.ShouldBe(["start", "read"]);
+    }
+
     private async Task<Guid> ApprovedAsync()
     {
         var id = (await client.CreateAsync(Request)).Id;

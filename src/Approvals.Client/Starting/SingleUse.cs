@@ -11,32 +11,40 @@ internal sealed class SingleUse(ApprovalsClient client, Exchange exchange, Appro
 
     private readonly GateKeys keys = new();
 
-    public async Task<Approval> AskAsync(CreateApproval request, string key, CancellationToken cancellationToken)
-    {
-        var runKey = StartLoop.NewRunKey();
-        while (true)
-        {
-            var asked = await CreateAsync(request, key, cancellationToken).ConfigureAwait(false);
-            if (asked.IsWaiting)
-                await WaitAsync(asked, cancellationToken).ConfigureAwait(false);
-            try
-            {
-                var started = await WaitAndStartAsync(asked.Id, AttemptAsync, cancellationToken).ConfigureAwait(false);
-                keys.Add(started.Id, runKey);
-                return started;
-            }
-            catch (ApprovalsException used) when (used.Code == ErrorCodes.AlreadyCollected)
-            {
-                // Another call with the same key has started first, so the key asks again.
-            }
+    public Task<Approval> AskAsync(CreateApproval request, string key, CancellationToken cancellationToken) =>
+        AskAndStartAsync(
+            () => CreateAsync(request, key, cancellationToken),
+            (id, runKey) => client.Starts.TryStartAsync(id, runKey, reportsResult: false, cancellationToken),
+            cancellationToken);
 
-            async Task<Approval> AttemptAsync()
-            {
-                // The wait for the decision has also waited for a freeze, so only another run can remain.
-                if (asked.Concurrency is not null)
-                    await client.Starts.EnsureNoWaitAsync(asked.Id, isNewRun: true, cancellationToken).ConfigureAwait(false);
-                return await client.Starts.TryStartAsync(asked.Id, runKey, reportsResult: false, cancellationToken).ConfigureAwait(false);
-            }
+    /// <summary>Asks with the promise of a result. A cancellation withdraws a request that no later call can resume.</summary>
+    public async Task<Approval> AskForRunAsync(CreateApproval request, string? resumeKey, CancellationToken cancellationToken)
+    {
+        // A create or a start outlasts the cancellation briefly. Only its response shows what has to be withdrawn or reported.
+        using var grace = new CancellationTokenSource();
+        using var cancellation = cancellationToken.Register(() => grace.CancelAfter(ApprovedAction.CancellationGrace));
+        var key = resumeKey ?? Guid.NewGuid().ToString("N");
+        Approval? asked = null;
+        try
+        {
+            return await AskAndStartAsync(CreateAndKeepAsync, TryStartAsync, cancellationToken).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException) when (resumeKey is null && asked is { Status: ApprovalStatus.Pending })
+        {
+            await TryWithdrawAsync(asked.Id, grace.Token).ConfigureAwait(false);
+            throw;
+        }
+
+        async Task<Approval> CreateAndKeepAsync()
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            return asked = await CreateAsync(request, key, resumeKey is null ? grace.Token : cancellationToken).ConfigureAwait(false);
+        }
+
+        Task<Approval> TryStartAsync(Guid id, string runKey)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            return client.Starts.TryStartAsync(id, runKey, reportsResult: true, grace.Token);
         }
     }
 
@@ -48,6 +56,49 @@ internal sealed class SingleUse(ApprovalsClient client, Exchange exchange, Appro
         {
             await client.Starts.EnsureNoWaitAsync(id, isNewRun: runKey is null, cancellationToken).ConfigureAwait(false);
             return await client.Starts.TryStartAsync(id, key, reportsResult, cancellationToken).ConfigureAwait(false);
+        }
+    }
+
+    /// <param name="tryStart">Sends one start for an approval and a run key.</param>
+    private async Task<Approval> AskAndStartAsync(
+        Func<Task<Approval>> create, Func<Guid, string, Task<Approval>> tryStart, CancellationToken cancellationToken)
+    {
+        var runKey = StartLoop.NewRunKey();
+        while (true)
+        {
+            var asked = await create().ConfigureAwait(false);
+            if (asked.IsWaiting)
+                await WaitAsync(asked, cancellationToken).ConfigureAwait(false);
+            try
+            {
+                var started = await WaitAndStartAsync(asked.Id, () => AttemptAsync(asked), cancellationToken).ConfigureAwait(false);
+                keys.Add(started.Id, runKey);
+                return started;
+            }
+            catch (ApprovalsException used) when (used.Code == ErrorCodes.AlreadyCollected)
+            {
+                // Another call with the same key has started first, so the key asks again.
+            }
+        }
+
+        async Task<Approval> AttemptAsync(Approval asked)
+        {
+            // The wait for the decision has also waited for a freeze, so only another run can remain.
+            if (asked.Concurrency is not null)
+                await client.Starts.EnsureNoWaitAsync(asked.Id, isNewRun: true, cancellationToken).ConfigureAwait(false);
+            return await tryStart(asked.Id, runKey).ConfigureAwait(false);
+        }
+    }
+
+    private async Task TryWithdrawAsync(Guid id, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await client.WithdrawAsync(id, WithdrawalReasons.RunCancelled, cancellationToken).ConfigureAwait(false);
+        }
+        catch (Exception failure) when (failure is ApprovalsException or OperationCanceledException)
+        {
+            // Either the request is already decided, or the server is unavailable and the request ends at its deadline.
         }
     }
 

@@ -12,6 +12,12 @@ internal sealed class WaitReporter(ApprovalsClientOptions options, Guid id)
         options.OnAsked?.Invoke(asked, link);
     }
 
+    public void Warn(string problem)
+    {
+        options.Logger?.ReportFailed(id, problem);
+        options.OnWait?.Invoke(problem);
+    }
+
     public void Report(string reason)
     {
         options.Logger?.Waiting(id, reason);

@@ -10,11 +10,6 @@ namespace Approvals.Client.Workflows;
 /// <param name="stop">Cancelled when the run is interrupted.</param>
 internal sealed class ResultReporter(ApprovalResults results, ApprovalJobs gates, Action<Job, string> warn, CancellationToken stop)
 {
-    /// <summary>Unless other runs wait for it, a result is not worth holding up a finished run for longer.</summary>
-    private static readonly TimeSpan LongestReport = TimeSpan.FromSeconds(30);
-
-    private static readonly TimeSpan LongestReportAfterStop = TimeSpan.FromSeconds(5);
-
     private readonly ConcurrentDictionary<Guid, StartedRequest> requests = new();
 
     public StartedRequest RequestOf(Job approvalJob, Guid id) => requests.GetOrAdd(id, _ => Track(approvalJob, id));
@@ -63,8 +58,8 @@ internal sealed class ResultReporter(ApprovalResults results, ApprovalJobs gates
 
     private async Task SendAsync(Job approvalJob, Guid id, ResultReport report, bool holdsGroup)
     {
-        using var timeout = new CancellationTokenSource(holdsGroup ? StartLoop.LongestReportOfHolder : LongestReport);
-        using var hurry = stop.Register(() => timeout.CancelAfter(LongestReportAfterStop));
+        using var timeout = new CancellationTokenSource(holdsGroup ? StartLoop.LongestReportOfHolder : ApprovedAction.LongestReport);
+        using var hurry = stop.Register(() => timeout.CancelAfter(ApprovedAction.CancellationGrace));
         try
         {
             var handler = gates.HandlerOf(approvalJob);
