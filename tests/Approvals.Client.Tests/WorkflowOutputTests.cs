@@ -70,18 +70,22 @@ public sealed class WorkflowOutputTests(ServiceProcess service) : IDisposable
     }
 
     [Fact]
-    public async Task Resumed_run_that_ends_differently_adds_one_comment()
+    public async Task Each_attempt_of_a_resumed_run_is_recorded_with_its_result()
     {
         deployment = JobResult.Failure("It failed.");
         var first = RunAsync(journalFile);
         var id = (await ann.ApproveAsync((await PendingAsync("one")).Id)).Id;
         await first;
+        await RunAsync(journalFile);
+        await RunAsync(journalFile);
         deployment = JobResult.Success();
         await RunAsync(journalFile);
         await RunAsync(journalFile);
         var approval = await ann.GetAsync(id);
-        approval.Result!.Outcome.ShouldBe(ResultOutcome.Failed);
-        approval.Comments.ShouldHaveSingleItem().Text.ShouldStartWith("The run was resumed under this approval and succeeded.");
+        (approval.Result!.Outcome, approval.Attempts).ShouldBe((ResultOutcome.Succeeded, 4));
+        approval.Comments.ShouldBeEmpty();
+        var events = (await ann.AuditAsync(id)).Select(entry => entry.Type).Where(type => type is "started" or "result-reported");
+        events.ShouldBe(Enumerable.Repeat<string[]>(["started", "result-reported"], 4).SelectMany(attempt => attempt));
     }
 
     [Theory]

@@ -56,6 +56,21 @@ public sealed class WorkflowResultTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Start_after_a_failed_result_gets_a_result_too()
+    {
+        jobs["staging"] = () => JobResult.Failure("It failed.");
+        var running = RunAsync(
+        [
+            Gate("test"), Work("staging", "test"), Work("build", "test"), Gate("release", "build"), Work("production", "release"),
+        ]);
+        var test = await DecideAsync();
+        await service.SeenAsync(_ => ReportsFor(test).Any());
+        await DecideAsync();
+        await running;
+        ReportsFor(test).Count().ShouldBe(2);
+    }
+
+    [Fact]
     public async Task Approval_under_which_no_job_ran_gets_no_result()
     {
         var running = RunAsync([Gate("dba"), Gate("cto", "dba"), Work("deploy", "cto")]);

@@ -100,7 +100,7 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
         }
     }
 
-    /// <summary>A result never changes, so a comment tells the approvers that a resumed run ended differently.</summary>
+    /// <summary>Before server 0.7.0, a result never changes, so a comment says that a resumed run ended differently.</summary>
     private async Task CommentOnOtherOutcomeAsync(Guid id, ResultReport report, CancellationToken cancellationToken)
     {
         var approval = await client.GetAsync(id, cancellationToken).ConfigureAwait(false);

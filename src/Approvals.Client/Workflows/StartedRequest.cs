@@ -27,10 +27,11 @@ internal sealed class StartedRequest(bool holdsGroup, Func<ResultReport, Task> s
         }
     }
 
+    /// <summary>A start after a failed result opens another attempt, which needs a result too.</summary>
     public void MarkStarted()
     {
         lock (gate)
-            isResultDue |= holdsGroup || report is null;
+            isResultDue |= holdsGroup || report?.Outcome != ResultOutcome.Succeeded;
     }
 
     /// <param name="status">Null if the job did not run under this request.</param>
