@@ -71,6 +71,21 @@ public sealed class WorkflowResultTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Command_is_enclosed_by_its_approvals_but_a_later_gate_is_not()
+    {
+        var ordered = JsonElement.Parse("""{"title":"Deploy?","concurrency":"production"}""");
+        var orchestrator = new WorkflowOrchestrator(new WorkflowOptions { Progress = new Recorder(progress) });
+        orchestrator.RegisterHandler("approval", new ApprovalJobHandler(service.Client()));
+        orchestrator.RegisterHandler("work", new CommandJobHandler("printenv", "APPROVALS_ENCLOSING_IDS"));
+        Job[] workflow = [Gate("dba"), new("cto", "approval", ["dba"], ordered), Work("deploy", "cto")];
+        var running = orchestrator.ExecuteAsync(new Workflow("w", workflow));
+        string[] ids = [$"{await DecideAsync()}", $"{await DecideAsync()}"];
+        await running;
+        progress.Single(line => line is { JobId: "deploy", Stage: JobStage.Running }).Message!.Split(',').ShouldBe(ids, ignoreOrder: true);
+        service.Requests.ShouldAllBe(request => !request.Headers.ContainsKey("Enclosing-Approvals"));
+    }
+
+    [Fact]
     public async Task Approval_under_which_no_job_ran_gets_no_result()
     {
         var running = RunAsync([Gate("dba"), Gate("cto", "dba"), Work("deploy", "cto")]);

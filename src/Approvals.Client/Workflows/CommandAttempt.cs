@@ -14,6 +14,9 @@ internal sealed class CommandAttempt(RunJournal journal, Job job, IReadOnlyDicti
     private bool hasBegun;
     private bool wasSignalled;
 
+    /// <summary>The requests that the command runs under.</summary>
+    public IEnumerable<Guid> Requests => requests.Values;
+
     /// <summary>Returns when the record is on the disk. The command must not start before that.</summary>
     public void Begin()
     {

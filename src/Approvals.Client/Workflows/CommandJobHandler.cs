@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json;
 using Approvals.Client.Pins;
+using Approvals.Client.Starting;
 
 namespace Approvals.Client.Workflows;
 
@@ -67,6 +68,10 @@ public sealed class CommandJobHandler(string program, params string[] arguments)
         start.Environment[EarlierAttempts.KeyVariable] = run.IdempotencyKey;
         start.Environment["APPROVALS_JOB_CONFIG"] = run.Job.Config.ValueKind == JsonValueKind.Undefined ? "{}" : run.Job.Config.GetRawText();
         start.Environment["APPROVALS_JOB_INPUTS"] = InputsOf(run);
+        foreach (var id in run.Attempt?.Requests ?? [])
+            EnclosingApprovals.Enter(id);
+        if (EnclosingApprovals.Value() is { } enclosing)
+            start.Environment[EnclosingApprovals.Variable] = enclosing;
         using var output = new JobOutputFile();
         start.Environment[JobOutputFile.Variable] = output.FullName;
         using var process = new Process { StartInfo = start, EnableRaisingEvents = true };
