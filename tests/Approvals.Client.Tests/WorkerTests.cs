@@ -24,6 +24,28 @@ public sealed class WorkerTests(ServiceProcess service, ITestOutputHelper output
     }
 
     [Fact]
+    public async Task Rollback_deploys_again_and_a_finished_run_says_that_nothing_ran()
+    {
+        var run = new WorkerRun(service);
+        foreach (var (build, runId) in new[] { ("41", "1"), ("42", "2"), ("41", "3"), ("41", "3") })
+        {
+            run.HasPrinted("announce: already succeeded").ShouldBeFalse();
+            using var worker = run.Start(build, runId);
+            await Eventually.Async(async () =>
+            {
+                foreach (var request in (await RequestsAsync(run.WorkflowId)).Where(request => request.Status == ApprovalStatus.Pending))
+                    await service.ClientOf("ann", "approver").ApproveAsync(request.Id);
+                return worker.HasExited;
+            });
+            await worker.WaitForExitAsync();
+            worker.ExitCode.ShouldBe(0);
+        }
+
+        run.Ran().Count(job => job == "deploy").ShouldBe(3);
+        run.HasPrinted("announce: already succeeded: Nothing ran").ShouldBeTrue();
+    }
+
+    [Fact]
     [Trait("Kind", "Property")]
     public async Task Worker_killed_at_random_moments_asks_again_only_for_an_interrupted_command_and_repeats_no_recorded_job()
     {

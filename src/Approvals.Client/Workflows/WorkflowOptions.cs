@@ -4,9 +4,9 @@ namespace Approvals.Client.Workflows;
 public sealed class WorkflowOptions
 {
     /// <summary>
-    /// The file that keeps the results of one run; null for none. The file is created when it does not exist. Every run needs a file of its own, such as one with
-    /// the number of the build in its name: with the file of a run that has succeeded nothing runs again, and with that of one that failed the rest runs under the
-    /// approvals that it had.
+    /// The file that keeps the results of one run; null for none. It is created if it does not exist. Name it by the run, not by the
+    /// build, because a rollback deploys a build again. With the file of a successful run, nothing runs. With the file of a failed run,
+    /// the remaining jobs run under the same approvals.
     /// </summary>
     public string? JournalFile { get; set; }
 

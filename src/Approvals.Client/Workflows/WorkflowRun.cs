@@ -8,6 +8,7 @@ namespace Approvals.Client.Workflows;
 internal sealed class WorkflowRun : IDisposable
 {
     private const string MissingHandler = "The approval cannot be checked, because the job's handler did not call ApprovalJobHandler.";
+    private const string NothingRan = "Nothing ran, because the journal belongs to a finished run. To run again, use a new journal file.";
 
     private readonly Workflow workflow;
     private readonly RunJournal journal;
@@ -24,6 +25,9 @@ internal sealed class WorkflowRun : IDisposable
     private readonly ApprovalSubjects subjects;
     private readonly RequiredApprovals approvals;
 
+    /// <summary>True if every job has succeeded in an earlier process.</summary>
+    private readonly bool isFinished;
+
     /// <summary>Cancelled when the journal cannot be written, because the next process would run further jobs a second time.</summary>
     private readonly CancellationTokenSource stop;
 
@@ -39,6 +43,7 @@ internal sealed class WorkflowRun : IDisposable
         this.handlers = handlers;
         this.options = options;
         jobs = workflow.Jobs.ToDictionary(job => job.Id, StringComparer.Ordinal);
+        isFinished = jobs.Keys.All(journal.Restored.Succeeded.ContainsKey);
         gates = new ApprovalJobs(handlers);
         demand = new ApprovalDemand(workflow);
         demand.Plan(gates.Contains);
@@ -119,13 +124,13 @@ internal sealed class WorkflowRun : IDisposable
             return await StartAsync(job).ConfigureAwait(false);
         if (gates.IsApproved(job, recorded) && !await CanCheckAsync(job).ConfigureAwait(false))
             return await EndAsync(job, JobResult.Failure(MissingHandler)).ConfigureAwait(false);
-        Report(job, JobStage.Restored, null);
+        Report(job, JobStage.Restored, isFinished && job.Id == workflow.Jobs[^1].Id ? NothingRan : null);
         return recorded;
     }
 
     private async Task<bool> CanCheckAsync(Job gate)
     {
-        if (gates.HasHandler(gate) || jobs.Keys.All(journal.Restored.Succeeded.ContainsKey))
+        if (gates.HasHandler(gate) || isFinished)
             return true;
         var run = new JobRun(workflow.Id, journal.RunId, gate, await runs.ResultsOfAsync(gate.Dependencies).ConfigureAwait(false));
         return await scopes.TryFindHandlerAsync(handlers[gate.Type], run, stop.Token).ConfigureAwait(false);

@@ -8,7 +8,7 @@ namespace Approvals.Client.Tests.Support;
 /// <summary>The directory of one run: its workflow, the programs of its jobs, which log that they ran, and the journal.</summary>
 internal sealed class WorkerRun
 {
-    private const string Journal = "deployment-4711.journal";
+    private const string Journal = "run-4711.journal";
 
     private const string Script = """
         #!/bin/sh
@@ -64,11 +64,11 @@ internal sealed class WorkerRun
         return worker.ExitCode;
     }
 
-    public Process Start()
+    public Process Start(string build = "41", string runId = "4711")
     {
         var start = UsesCli
             ? new ProcessStartInfo(TestedPrograms.Cli, [.. CliArguments, "--run-id", "4711"])
-            : new ProcessStartInfo("dotnet", [typeof(WorkerRun).Assembly.Location, "4711"]);
+            : new ProcessStartInfo("dotnet", [typeof(WorkerRun).Assembly.Location, build, runId]);
         start.WorkingDirectory = directory;
         start.RedirectStandardOutput = true;
         start.RedirectStandardError = true;
