@@ -22,8 +22,12 @@ internal static class ApprovalCheck
     public static async Task<Approval> EnsureApprovedAsync(Repeater repeater, Guid id, CancellationToken cancellationToken)
     {
         var current = await ReadAsync(repeater, id, cancellationToken).ConfigureAwait(false);
-        return RefusalOf(current) is { } refusal ? throw refusal : current;
+        return Require(current);
     }
+
+    /// <summary>Returns an approval that was just read, if its action may run.</summary>
+    /// <exception cref="ApprovalsException">The action must not run.</exception>
+    public static Approval Require(Approval current) => RefusalOf(current) is { } refusal ? throw refusal : current;
 
     /// <summary>Returns the reason why the action must not run, or null if it may run.</summary>
     /// <param name="current">An approval that was just read. Without an effective status, the action must not run.</param>

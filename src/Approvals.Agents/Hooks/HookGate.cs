@@ -95,20 +95,20 @@ public sealed class HookGate(string agent, HookFormat format, IApprovalApi api, 
                 return new HookAnswer(HookVerdict.Refuse, ChangedScript);
             return GatedHookCall.IsUnanswered(decided) && !EndedInFreeze(decided) ? Late(call) : Judge(decided, body);
         }
-        catch (RefusedException frozen) when (frozen.Code == ErrorCodes.Frozen)
+        catch (ApprovalsException frozen) when (frozen.Code == ErrorCodes.Frozen)
         {
-            return new HookAnswer(HookVerdict.Refuse, $"The tool call was denied. Ask the user before you try again. {frozen.Message}");
+            return new HookAnswer(HookVerdict.Refuse, $"The tool call was denied. Ask the user before you try again. {frozen.Detail}");
         }
-        catch (RefusedException lapsed) when (lapsed.IsLapse)
+        catch (ApprovalsException lapsed) when (lapsed.IsLapse)
         {
-            var reason = $"The tool call was denied because its approval is not valid ({lapsed.Code}). {lapsed.Message}";
+            var reason = $"The tool call was denied because its approval is not valid ({lapsed.Code}). {lapsed.Detail}";
             return new HookAnswer(HookVerdict.Refuse, $"{reason} Ask the user before you try again.");
         }
-        catch (RefusedException refused)
+        catch (ApprovalsException refused)
         {
             return refused.Code == "unavailable" && !refused.IsTlsFailure
-                ? Away(refused.Message)
-                : new HookAnswer(HookVerdict.Refuse, $"The tool call was denied because approval could not be requested: {refused.Message} ({refused.Code})");
+                ? Away(refused.Detail)
+                : new HookAnswer(HookVerdict.Refuse, $"The tool call was denied because approval could not be requested: {refused.Detail} ({refused.Code})");
         }
         catch (FormatException)
         {

@@ -50,7 +50,7 @@ public sealed record ApprovalState
     /// <summary>Returns the state of an approval as an agent sees it.</summary>
     /// <param name="approval">If it is approved, it was just read, or a start follows.</param>
     /// <param name="call">The call that the agent is about to make; null when it named none.</param>
-    /// <exception cref="RefusedException">The call is not the one in the approval.</exception>
+    /// <exception cref="ApprovalsException">The call is not the one in the approval.</exception>
     /// <remarks>An approval counts once, so who shows this state has to start or collect the decision.</remarks>
     public static ApprovalState Of(Approval approval, ToolCall? call, string url)
     {
@@ -71,7 +71,7 @@ public sealed record ApprovalState
             Votes = [.. approval.Votes.Select(VoteOf)],
         };
         if (call is not null && !call.IsFrozenIn(approval))
-            throw new RefusedException("tool-call-changed", $"This tool call does not match the call in request {state.Id}. Do not make it. Make exactly the call you submitted, or call request_approval for the new call.");
+            throw Failures.Of("tool-call-changed", $"This tool call does not match the call in request {state.Id}. Do not make it. Make exactly the call you submitted, or call request_approval for the new call.");
         var isUnchecked = call is null && ToolCall.IsPartOf(approval);
         return state with
         {

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Approvals.Agents.Requests;
 using Approvals.Agents.ToolCalls;
+using Approvals.Client;
 using ModelContextProtocol.Protocol;
 using ModelContextProtocol.Server;
 
@@ -31,7 +32,7 @@ internal sealed class ApprovalTool<TArguments>(
             var json = state.ToJson();
             return new CallToolResult { StructuredContent = json, Content = [new TextContentBlock { Text = json.GetRawText() }] };
         }
-        catch (RefusedException refused)
+        catch (ApprovalsException refused)
         {
             return ToolError.Of(refused.Explanation);
         }
@@ -43,9 +44,9 @@ internal sealed class ApprovalTool<TArguments>(
         var properties = definition.InputSchema.GetProperty("properties");
         var known = properties.EnumerateObject().Select(property => property.Name).ToList();
         if (arguments.Keys.FirstOrDefault(name => !known.Contains(name, StringComparer.Ordinal)) is { } unknown)
-            throw new RefusedException("invalid-request", $"{definition.Name} has no argument '{unknown}'. Valid arguments: {string.Join(", ", known)}.");
+            throw Failures.Of("invalid-request", $"{definition.Name} has no argument '{unknown}'. Valid arguments: {string.Join(", ", known)}.");
         if (definition.InputSchema.GetProperty("required").EnumerateArray().Select(name => name.GetString()!).FirstOrDefault(name => !arguments.ContainsKey(name)) is { } missing)
-            throw new RefusedException("invalid-request", $"{definition.Name} requires the argument {missing}.");
+            throw Failures.Of("invalid-request", $"{definition.Name} requires the argument {missing}.");
         try
         {
             var values = arguments.ToDictionary(argument => argument.Key, argument => Normalize(argument.Value, properties.GetProperty(argument.Key)), StringComparer.Ordinal);
@@ -54,7 +55,7 @@ internal sealed class ApprovalTool<TArguments>(
         catch (JsonException misfit)
         {
             var place = misfit.Path is ['$', '.', .. var path] ? path : "A duplicate property";
-            throw new RefusedException("invalid-request", $"{place} does not match the input schema of {definition.Name}.");
+            throw Failures.Of("invalid-request", $"{place} does not match the input schema of {definition.Name}.");
         }
     }
 

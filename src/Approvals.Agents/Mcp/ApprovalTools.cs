@@ -58,7 +58,7 @@ public sealed class ApprovalTools(IApprovalApi api, TimeProvider time)
     private async Task<ApprovalState> RequestAsync(RequestArguments arguments, RequestContext<CallToolRequestParams> request, CancellationToken cancellationToken)
     {
         if (arguments.IdempotencyKey is { } key && (key.Length is 0 or > 255 || key.AsSpan().ContainsAnyExceptInRange('!', '~')))
-            throw new RefusedException("invalid-request", "idempotencyKey must be 1 to 255 visible ASCII characters.");
+            throw Failures.Of("invalid-request", "idempotencyKey must be 1 to 255 visible ASCII characters.");
         var fields = arguments with { ToolCall = null, IdempotencyKey = null };
         var body = JsonSerializer.SerializeToNode(fields, ApprovalToolJson.Types.RequestArguments)!.AsObject();
         if (arguments.ToolCall is { } call)
@@ -85,11 +85,11 @@ public sealed class ApprovalTools(IApprovalApi api, TimeProvider time)
         {
             return await api.AskAsync(body, key, contextHash: null, cancellationToken).ConfigureAwait(false);
         }
-        catch (RefusedException unknown) when (unknown.IsOutcomeUnknown && !unknown.NothingWasSent)
+        catch (ApprovalsException unknown) when (unknown.OutcomeUnknown && !unknown.NothingWasSent)
         {
             lost[text] = key;
             // It is told too, because over HTTP the repeat can reach another node.
-            throw new RefusedException(unknown.Code, $"{unknown.Message} The request may have been created. Retry with the idempotencyKey {key} to avoid creating a duplicate.");
+            throw Failures.Of(unknown.Code, $"{unknown.Detail} The request may have been created. Retry with the idempotencyKey {key} to avoid creating a duplicate.");
         }
         catch
         {
@@ -117,7 +117,7 @@ public sealed class ApprovalTools(IApprovalApi api, TimeProvider time)
         {
             approval = await new WaitStrategy.Once(limit, report).WaitAsync(api, approval, time, cancellationToken).ConfigureAwait(false);
         }
-        catch (RefusedException lapsed) when (lapsed.Code == ErrorCodes.Expired)
+        catch (ApprovalsException lapsed) when (lapsed.Code == ErrorCodes.Expired)
         {
             return await ShowLapsedAsync(approval.Id, arguments.ToolCall, cancellationToken).ConfigureAwait(false);
         }
@@ -154,15 +154,15 @@ public sealed class ApprovalTools(IApprovalApi api, TimeProvider time)
             await api.StartAsync(approved.Id, StartLoop.NewRunKey(), cancellationToken).ConfigureAwait(false);
             return approved;
         }
-        catch (RefusedException used) when (used.Code is ErrorCodes.AlreadyCollected or ErrorCodes.Forbidden)
+        catch (ApprovalsException used) when (used.Code is ErrorCodes.AlreadyCollected or ErrorCodes.Forbidden)
         {
             return approved with { MayProceed = false, Next = ToldBefore };
         }
-        catch (RefusedException lapsed) when (lapsed.IsLapse)
+        catch (ApprovalsException lapsed) when (lapsed.IsLapse)
         {
             return await ShowLapsedAsync(approved.Id, call, cancellationToken).ConfigureAwait(false);
         }
-        catch (RefusedException frozen) when (frozen is { Code: ErrorCodes.Frozen, Approval: { IsFrozen: true } held })
+        catch (ApprovalsException frozen) when (frozen is { Code: ErrorCodes.Frozen, Problem.Approval: { IsFrozen: true } held })
         {
             return ApprovalState.Of(held, call, approved.Url);
         }
@@ -172,7 +172,7 @@ public sealed class ApprovalTools(IApprovalApi api, TimeProvider time)
     private async Task<ApprovalState> ShowLapsedAsync(Guid id, ToolCall? call, CancellationToken cancellationToken)
     {
         var state = ApprovalState.Of(await api.GetAsync(id, cancellationToken).ConfigureAwait(false), call, api.PageOf(id));
-        return state.MayProceed ? throw new RefusedException(ErrorCodes.Expired, "The approval is not valid any more.") : state;
+        return state.MayProceed ? throw Failures.Of(ErrorCodes.Expired, "The approval is not valid any more.") : state;
     }
 
     private static bool WasToldBefore(ApprovalState state) => ReferenceEquals(state.Next, ToldBefore);

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Approvals.Client;
 using Approvals.Client.Contracts;
-using Approvals.Client.Starting;
 
 namespace Approvals.Agents.Requests;
 
@@ -13,8 +12,6 @@ namespace Approvals.Agents.Requests;
 /// <param name="withdrawalTimeout">How long a canceled call tries to withdraw its request.</param>
 public sealed class ApprovalLoop(IApprovalApi api, string withdrawalReason, TimeSpan withdrawalTimeout, TimeProvider time)
 {
-    private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
-
     /// <summary>The requests whose decision no call has received, by idempotency key.</summary>
     private readonly ConcurrentDictionary<string, Task<Approval>> openRequests = new(StringComparer.Ordinal);
 
@@ -22,7 +19,7 @@ public sealed class ApprovalLoop(IApprovalApi api, string withdrawalReason, Time
     /// A decided request that applies to the call, or a pending request if the wait strategy leaves it open. An approved request has just
     /// been started or checked, so the caller must act on it immediately.
     /// </returns>
-    /// <exception cref="RefusedException">
+    /// <exception cref="ApprovalsException">
     /// The approval has lapsed or is frozen, or the server refused an operation or did not respond.
     /// </exception>
     public async Task<Approval> RunAsync(IGatedCall call, CancellationToken cancellationToken)
@@ -46,13 +43,13 @@ public sealed class ApprovalLoop(IApprovalApi api, string withdrawalReason, Time
                 if (answer is not null)
                     return answer;
             }
-            catch (RefusedException refused) when (refused.IsLapse && creation.IsCompletedSuccessfully)
+            catch (ApprovalsException refused) when (refused.IsLapse && creation.IsCompletedSuccessfully)
             {
                 openRequests.TryRemove(draft.IdempotencyKey, out _);
                 // A wait reports every lapse as an expiration. The check throws the exact reason.
                 var lapsed = await creation.ConfigureAwait(false);
                 if (refused.Code == ErrorCodes.Expired)
-                    await api.EnsureApprovedAsync(lapsed.Id, cancellationToken).ConfigureAwait(false);
+                    ApprovalCheck.Require(await api.GetAsync(lapsed.Id, cancellationToken).ConfigureAwait(false));
                 throw;
             }
             catch (OperationCanceledException) when (call.WaitStrategy.WithdrawsOnCancellation)
@@ -88,36 +85,16 @@ public sealed class ApprovalLoop(IApprovalApi api, string withdrawalReason, Time
         return isAccepted ? decided : null;
     }
 
-    /// <summary>Starts the call, or checks an approval that the call replays. It waits as long as its wait strategy allows.</summary>
     /// <returns>Null if another process has used the approval.</returns>
     private async Task<Approval?> StartAsync(IGatedCall call, Approval approved, CancellationToken cancellationToken)
     {
-        var runKey = StartLoop.NewRunKey();
-        for (var attempt = 0; ; attempt++)
+        try
         {
-            try
-            {
-                // The wait returns immediately for a cause that only the start knows.
-                if (attempt > 1)
-                    await Task.Delay(RetryDelay, time, cancellationToken).ConfigureAwait(false);
-                if (attempt > 0)
-                    await api.WaitAsync(approved.Id, call.WaitStrategy.TimeLeft(time), cancellationToken).ConfigureAwait(false);
-                return call.ShouldCollect(approved)
-                    ? await api.StartAsync(approved.Id, runKey, cancellationToken).ConfigureAwait(false)
-                    : await api.EnsureApprovedAsync(approved.Id, cancellationToken).ConfigureAwait(false);
-            }
-            catch (RefusedException used) when (used.Code == ErrorCodes.AlreadyCollected)
-            {
-                return null;
-            }
-            catch (RefusedException obstacle) when (obstacle.IsTemporary && call.WaitStrategy.TimeLeft(time) > TimeSpan.Zero)
-            {
-                if (obstacle.Approval is { } held && held.Hold != approved.Hold)
-                {
-                    approved = held;
-                    await call.OnPendingAsync(held).ConfigureAwait(false);
-                }
-            }
+            return await new CallStart(api, call, approved, time).RunAsync(cancellationToken).ConfigureAwait(false);
+        }
+        catch (ApprovalsException used) when (used.Code == ErrorCodes.AlreadyCollected)
+        {
+            return null;
         }
     }
 
@@ -128,7 +105,7 @@ public sealed class ApprovalLoop(IApprovalApi api, string withdrawalReason, Time
             var approval = await creation.WaitAsync(cancellationToken).ConfigureAwait(false);
             await api.WithdrawAsync(approval.Id, withdrawalReason, cancellationToken).ConfigureAwait(false);
         }
-        catch (Exception failure) when (failure is RefusedException or OperationCanceledException)
+        catch (Exception failure) when (failure is ApprovalsException or OperationCanceledException)
         {
             // Either the request is already decided, or the server is unavailable and the request ends at its deadline.
         }

@@ -1,11 +1,12 @@
 using System.Text.Json.Nodes;
+using Approvals.Client;
 using Approvals.Client.Contracts;
 
 namespace Approvals.Agents.Requests;
 
 /// <summary>
 /// The server operations that the MCP tools and the hooks need, with the permissions of the connected client. The CLI implements them over HTTP, and
-/// the server implements them in process. A refused operation throws <see cref="RefusedException"/>.
+/// the server implements them in process. A refused operation throws <see cref="ApprovalsException"/>.
 /// </summary>
 public interface IApprovalApi
 {

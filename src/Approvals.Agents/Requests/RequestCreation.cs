@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Approvals.Client;
 using Approvals.Client.Contracts;
 
 namespace Approvals.Agents.Requests;
@@ -28,19 +29,20 @@ internal static class RequestCreation
             {
                 return await api.CreateAsync(body, idempotencyKey, cancellationToken).ConfigureAwait(false);
             }
-            catch (RefusedException busy) when (busy.Code == "in-flight" && repeats++ < MostRepeats)
+            catch (ApprovalsException busy) when (busy.Code == "in-flight" && repeats++ < MostRepeats)
             {
                 await Task.Delay(Pause, cancellationToken).ConfigureAwait(false);
             }
-            catch (RefusedException expired) when (expired.Code == "expired" && idempotencyKey.Length < 255)
+            catch (ApprovalsException expired) when (expired.Code == "expired" && idempotencyKey.Length < 255)
             {
                 idempotencyKey += "+";
             }
-            catch (RefusedException refused) when (refused.Approval is { } earlier && contextHash is not null && earlier.ContextHash == contextHash)
+            catch (ApprovalsException refused) when (refused.Problem?.Approval is { ContextHash: { } hash } earlier
+                && hash == contextHash)
             {
                 return earlier;
             }
-            catch (RefusedException refused) when (body.ContainsKey(TimeoutAction) && IsAboutTimeoutAction(refused))
+            catch (ApprovalsException refused) when (body.ContainsKey(TimeoutAction) && IsAboutTimeoutAction(refused))
             {
                 body = body.DeepClone().AsObject();
                 body.Remove(TimeoutAction);
@@ -49,6 +51,7 @@ internal static class RequestCreation
     }
 
     /// <summary>When the key has a request already, the service compares the bodies, and that request may have been made without the field.</summary>
-    private static bool IsAboutTimeoutAction(RefusedException refused) =>
-        refused.Code == "idempotency-key-reused" || (refused.Code == "policy-violation" && refused.IsAbout(TimeoutAction));
+    private static bool IsAboutTimeoutAction(ApprovalsException refused) =>
+        refused.Code == "idempotency-key-reused"
+        || (refused.Code == "policy-violation" && refused.Problem?.Errors?.ContainsKey(TimeoutAction) == true);
 }

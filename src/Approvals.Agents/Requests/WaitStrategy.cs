@@ -7,6 +7,8 @@ namespace Approvals.Agents.Requests;
 /// <summary>How long a call waits for a pending request, and what happens to the request afterward.</summary>
 public abstract class WaitStrategy
 {
+    internal static readonly TimeSpan LongestPoll = TimeSpan.FromMinutes(10);
+
     private WaitStrategy()
     {
     }
@@ -16,8 +18,8 @@ public abstract class WaitStrategy
 
     public abstract Task<Approval> WaitAsync(IApprovalApi api, Approval pending, TimeProvider time, CancellationToken cancellationToken);
 
-    /// <summary>How long the next wait may take if a freeze or an outage delays an approved call. Zero refuses the call.</summary>
-    public abstract TimeSpan TimeLeft(TimeProvider time);
+    /// <summary>How long a freeze or an outage may delay an approved call; null for no limit. Zero refuses the call.</summary>
+    public abstract TimeSpan? TimeLeft(TimeProvider time);
 
     /// <summary>Waits once and leaves an undecided request open, so that the agent can retry the call.</summary>
     /// <param name="report">Sends a progress notification. Null if the client did not ask for progress.</param>
@@ -25,7 +27,7 @@ public abstract class WaitStrategy
     {
         public override bool WithdrawsOnCancellation => false;
 
-        public override TimeSpan TimeLeft(TimeProvider time) => TimeSpan.Zero;
+        public override TimeSpan? TimeLeft(TimeProvider time) => TimeSpan.Zero;
 
         public override Task<Approval> WaitAsync(IApprovalApi api, Approval pending, TimeProvider time, CancellationToken cancellationToken)
         {
@@ -37,12 +39,11 @@ public abstract class WaitStrategy
     /// <summary>Waits without a time limit, even while the server restarts.</summary>
     public sealed class UntilDecided : WaitStrategy
     {
-        private static readonly TimeSpan PollLimit = TimeSpan.FromMinutes(10);
         private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(5);
 
         public override bool WithdrawsOnCancellation => true;
 
-        public override TimeSpan TimeLeft(TimeProvider time) => PollLimit;
+        public override TimeSpan? TimeLeft(TimeProvider time) => null;
 
         public override async Task<Approval> WaitAsync(IApprovalApi api, Approval pending, TimeProvider time, CancellationToken cancellationToken)
         {
@@ -51,9 +52,9 @@ public abstract class WaitStrategy
             {
                 try
                 {
-                    approval = await api.WaitAsync(approval.Id, PollLimit, cancellationToken).ConfigureAwait(false);
+                    approval = await api.WaitAsync(approval.Id, LongestPoll, cancellationToken).ConfigureAwait(false);
                 }
-                catch (RefusedException refused) when (refused.IsOutcomeUnknown)
+                catch (ApprovalsException refused) when (refused.OutcomeUnknown)
                 {
                     await Task.Delay(RetryDelay, time, cancellationToken).ConfigureAwait(false);
                 }
@@ -70,11 +71,7 @@ public abstract class WaitStrategy
     {
         public override bool WithdrawsOnCancellation => true;
 
-        public override TimeSpan TimeLeft(TimeProvider time)
-        {
-            var remaining = limit - time.GetElapsedTime(startedAt);
-            return remaining > TimeSpan.Zero ? remaining : TimeSpan.Zero;
-        }
+        public override TimeSpan? TimeLeft(TimeProvider time) => RemainingTime(time);
 
         public override async Task<Approval> WaitAsync(IApprovalApi api, Approval pending, TimeProvider time, CancellationToken cancellationToken)
         {
@@ -83,7 +80,7 @@ public abstract class WaitStrategy
             {
                 // A node that is shutting down returns the pending request immediately.
                 cancellationToken.ThrowIfCancellationRequested();
-                var remaining = TimeLeft(time);
+                var remaining = RemainingTime(time);
                 if (remaining == TimeSpan.Zero)
                     return await WithdrawAsync(api, approval, cancellationToken).ConfigureAwait(false);
                 approval = await api.WaitAsync(approval.Id, remaining, cancellationToken).ConfigureAwait(false);
@@ -92,17 +89,23 @@ public abstract class WaitStrategy
             return approval;
         }
 
-        /// <exception cref="RefusedException">A freeze held the request. The caller must not treat it as an ordinary timeout.</exception>
+        private TimeSpan RemainingTime(TimeProvider time)
+        {
+            var remaining = limit - time.GetElapsedTime(startedAt);
+            return remaining > TimeSpan.Zero ? remaining : TimeSpan.Zero;
+        }
+
+        /// <exception cref="ApprovalsException">A freeze held the request. The caller must not treat it as an ordinary timeout.</exception>
         private async Task<Approval> WithdrawAsync(IApprovalApi api, Approval pending, CancellationToken cancellationToken)
         {
             try
             {
                 var withdrawn = await api.WithdrawAsync(pending.Id, reason, cancellationToken).ConfigureAwait(false);
                 if (pending.Hold is { Kind: "freeze" } freeze)
-                    throw new RefusedException(ErrorCodes.Frozen, freeze.Describe());
+                    throw Failures.Of(ErrorCodes.Frozen, freeze.Describe());
                 return withdrawn;
             }
-            catch (RefusedException refused) when (refused.Code == ErrorCodes.AlreadyDecided)
+            catch (ApprovalsException refused) when (refused.Code == ErrorCodes.AlreadyDecided)
             {
                 return await api.GetAsync(pending.Id, cancellationToken).ConfigureAwait(false);
             }

@@ -3,6 +3,7 @@ using System.ComponentModel;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Agents.Requests;
+using Approvals.Client;
 using Approvals.Client.Contracts;
 
 namespace Approvals.Agents.ToolCalls;
@@ -28,9 +29,9 @@ public sealed record ToolCall
     public IReadOnlyDictionary<string, JsonElement>? InputResponses { get; init; }
 
     /// <summary>Returns the context with this call in it.</summary>
-    /// <exception cref="RefusedException">The context has a member of this name already.</exception>
+    /// <exception cref="ApprovalsException">The context has a member of this name already.</exception>
     public JsonObject AddTo(JsonObject context) => context.ContainsKey(Member)
-        ? throw new RefusedException("invalid-request", $"The context must not contain a {Member} property when the {Member} argument is set.")
+        ? throw Failures.Of("invalid-request", $"The context must not contain a {Member} property when the {Member} argument is set.")
         : Put(context);
 
     /// <summary>Whether an approval has a tool call in its context.</summary>

@@ -22,6 +22,7 @@ using Approvals.Http.Binding;
 using Approvals.Http.Errors;
 using ModelContextProtocol.Protocol;
 using ApprovalContract = Approvals.Client.Contracts.Approval;
+using ApprovalsException = Approvals.Client.ApprovalsException;
 
 namespace Approvals.Api.Mcp;
 
@@ -119,7 +120,7 @@ internal sealed class ApprovalApi(HttpContext context) : IApprovalApi
             var start = new ApprovalCommand.Start(Caller, ActionStarter.NewRun());
             await AnswerAsync(async () => ApprovalIn(await Starter.CollectAsync(id, start, cancellationToken)));
         }
-        catch (RefusedException refused) when (refused.Code == ErrorKind.AlreadyCollected.Code || refused.Code == ErrorKind.Forbidden.Code)
+        catch (ApprovalsException taken) when (taken.Code == ErrorKind.AlreadyCollected.Code || taken.Code == ErrorKind.Forbidden.Code)
         {
             // Nothing is left for this caller to collect.
         }
@@ -163,11 +164,8 @@ internal sealed class ApprovalApi(HttpContext context) : IApprovalApi
         {
             if (problem.RetryAfter is { } seconds && !context.Response.HasStarted)
                 context.Response.Headers.RetryAfter = seconds.ToString(CultureInfo.InvariantCulture);
-            throw new RefusedException(kind.Code, problem.Detail, problem.Errors)
-            {
-                IsOutcomeUnknown = kind.Status >= 500,
-                Approval = kind == ErrorKind.Frozen && problem.Approval is { } frozen ? ContractOf(frozen) : null,
-            };
+            var held = kind == ErrorKind.Frozen && problem.Approval is { } frozen ? ContractOf(frozen) : null;
+            throw Failures.Of(kind.Code, problem.Detail, kind.Status, problem.Errors, held);
         }
     }
 }

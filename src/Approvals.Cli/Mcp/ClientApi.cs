@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using Approvals.Agents.Requests;
 using Approvals.Client;
 using Approvals.Client.Contracts;
-using Approvals.Client.Starting;
 
 namespace Approvals.Cli.Mcp;
 
@@ -11,26 +10,37 @@ namespace Approvals.Cli.Mcp;
 /// <param name="address">The root of the service, with a slash at the end.</param>
 internal sealed class ClientApi(ApprovalsClient client, Uri address) : IToolGateApi
 {
-    public Task<Approval> CreateAsync(JsonObject body, string idempotencyKey, CancellationToken cancellationToken) =>
-        CallAsync(() => client.CreateUntilCollectedAsync(body.Deserialize(ClientJson.Default.CreateApproval)!, idempotencyKey, cancellationToken));
+    public async Task<Approval> CreateAsync(JsonObject body, string idempotencyKey, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var request = body.Deserialize(ClientJson.Default.CreateApproval)!;
+            return await client.CreateUntilCollectedAsync(request, idempotencyKey, cancellationToken).ConfigureAwait(false);
+        }
+        catch (JsonException unknown)
+        {
+            // The only texts of a request that the client cannot send are those outside a fixed list, such as an unknown priority.
+            throw Failures.Of(ErrorCodes.InvalidRequest, $"{unknown.Path?.TrimStart('$', '.')} has an invalid value.");
+        }
+    }
 
     public Task<Approval> StartAsync(Guid id, string runKey, CancellationToken cancellationToken) =>
-        CallAsync(() => client.StartNowAsync(id, runKey, cancellationToken));
+        client.StartNowAsync(id, runKey, cancellationToken);
 
     public async Task CollectAsync(Guid id, CancellationToken cancellationToken)
     {
         try
         {
-            await CallAsync(() => client.CollectAsync(id, null, cancellationToken)).ConfigureAwait(false);
+            await client.CollectAsync(id, null, cancellationToken).ConfigureAwait(false);
         }
-        catch (RefusedException refused) when (refused.Code is ErrorCodes.AlreadyCollected or ErrorCodes.Forbidden)
+        catch (ApprovalsException refused) when (refused.Code is ErrorCodes.AlreadyCollected or ErrorCodes.Forbidden)
         {
             // Nothing is left for this caller to collect.
         }
     }
 
     public Task<Approval> GetAsync(Guid id, CancellationToken cancellationToken) =>
-        CallAsync(() => client.GetCurrentAsync(id, cancellationToken));
+        client.GetCurrentAsync(id, cancellationToken);
 
     public async Task<Approval> WaitAsync(Guid id, TimeSpan limit, CancellationToken cancellationToken)
     {
@@ -38,7 +48,7 @@ internal sealed class ClientApi(ApprovalsClient client, Uri address) : IToolGate
         end.CancelAfter(limit);
         try
         {
-            return await CallAsync(() => client.WaitForDecisionAsync(id, end.Token)).ConfigureAwait(false);
+            return await client.WaitForDecisionAsync(id, end.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
@@ -46,40 +56,16 @@ internal sealed class ClientApi(ApprovalsClient client, Uri address) : IToolGate
         }
     }
 
-    public Task<Approval> CancelAsync(Guid id, string? reason, CancellationToken cancellationToken) => CallAsync(() => client.CancelAsync(id, reason, cancellationToken));
+    public Task<Approval> CancelAsync(Guid id, string? reason, CancellationToken cancellationToken) => client.CancelAsync(id, reason, cancellationToken);
 
     public Task<Approval> WithdrawAsync(Guid id, string reason, CancellationToken cancellationToken) =>
-        CallAsync(() => client.WithdrawAsync(id, reason, cancellationToken));
+        client.WithdrawAsync(id, reason, cancellationToken);
 
     public Task CommentAsync(Guid id, string text, CancellationToken cancellationToken) =>
-        CallAsync(() => client.CommentAsync(id, text, Guid.NewGuid().ToString("N"), cancellationToken));
+        client.CommentAsync(id, text, Guid.NewGuid().ToString("N"), cancellationToken);
 
     public Task ReportResultAsync(Guid id, ResultReport report, CancellationToken cancellationToken) =>
-        CallAsync(() => client.ReportResultAsync(id, report, cancellationToken));
+        client.ReportResultAsync(id, report, cancellationToken);
 
     public string PageOf(Guid id) => new Uri(address, $"approvals/{id:D}").AbsoluteUri;
-
-    private static async Task<Approval> CallAsync(Func<Task<Approval>> call)
-    {
-        try
-        {
-            return await call().ConfigureAwait(false);
-        }
-        catch (ApprovalsException refused)
-        {
-            throw new RefusedException(refused.Code, refused.Problem?.Detail ?? refused.Message, refused.Problem?.Errors)
-            {
-                IsOutcomeUnknown = refused.OutcomeUnknown,
-                IsTemporary = StartLoop.IsTemporary(refused),
-                NothingWasSent = refused.NothingWasSent,
-                IsTlsFailure = TlsFailure.Explain(refused.InnerException) is not null,
-                Approval = refused.Problem?.Approval,
-            };
-        }
-        catch (JsonException unknown)
-        {
-            // The only texts of a request that the client cannot send are those outside a fixed list, such as an unknown priority.
-            throw new RefusedException("invalid-request", $"{unknown.Path?.TrimStart('$', '.')} has an invalid value.");
-        }
-    }
 }

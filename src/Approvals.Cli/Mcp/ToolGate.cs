@@ -54,15 +54,15 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
             var call = new GatedProxyCall(question, new RequestDraft(body, key, contextHash), new WaitStrategy.Once(options.Wait, report), time);
             return Judge(question.Refused, contextHash, await loop.RunAsync(call, cancellationToken).ConfigureAwait(false));
         }
-        catch (RefusedException unusable) when (unusable.Code is ErrorCodes.Revoked or ErrorCodes.Erased or ErrorCodes.Frozen)
+        catch (ApprovalsException unusable) when (unusable.Code is ErrorCodes.Revoked or ErrorCodes.Erased or ErrorCodes.Frozen)
         {
             return new Verdict($"{question.Refused}: {unusable.Explanation}", null);
         }
-        catch (RefusedException expired) when (expired.Code == ErrorCodes.Expired)
+        catch (ApprovalsException expired) when (expired.Code == ErrorCodes.Expired)
         {
-            return new Verdict($"{question.Refused}: {expired.Message} Call the tool again to request a new approval.", null);
+            return new Verdict($"{question.Refused}: {expired.Detail} Call the tool again to request a new approval.", null);
         }
-        catch (RefusedException failure)
+        catch (ApprovalsException failure)
         {
             var reason = $"approval is required, but the request could not be created or checked. {failure.Explanation}";
             return new Verdict($"{question.Refused}: {reason}", null);
@@ -120,7 +120,7 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
         {
             await call().ConfigureAwait(false);
         }
-        catch (Exception failure) when (failure is RefusedException or OperationCanceledException)
+        catch (Exception failure) when (failure is ApprovalsException or OperationCanceledException)
         {
             // A report is optional, and servers before 0.3.0 accept no results, so a failure is ignored.
         }
@@ -171,7 +171,7 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
         }
         catch (FormatException)
         {
-            throw new RefusedException("invalid-request", "The arguments contain a string or number that cannot be represented in canonical JSON.");
+            throw Failures.Of("invalid-request", "The arguments contain a string or number that cannot be represented in canonical JSON.");
         }
     }
 }

@@ -7,7 +7,7 @@ namespace Approvals.Client.Starting;
 
 /// <summary>Repeats an attempt to start an action until the server lets it start, or refuses permanently.</summary>
 /// <remarks>An attempt has no transport retries, so that a caller can check its files again after every wait.</remarks>
-internal sealed class StartLoop(Exchange exchange, DecisionWaits waits, ApprovalsClientOptions options)
+internal sealed class StartLoop(Exchange exchange, DecisionWaits waits, ApprovalsClientOptions options) : IStartWatch
 {
     /// <summary>How long a run that holds its concurrency group tries to report its result.</summary>
     public static readonly TimeSpan LongestReportOfHolder = TimeSpan.FromMinutes(5);
@@ -48,17 +48,27 @@ internal sealed class StartLoop(Exchange exchange, DecisionWaits waits, Approval
     public Task<T> TrySendAsync<T>(Call call, JsonTypeInfo<T> json, CancellationToken cancellationToken) =>
         once.SendAsync(call, json, cancellationToken);
 
-    public StartWait CreateWait(Guid id, Action<string>? report) => new(id, waits, once, options, report);
+    public StartWait CreateWait(Guid id, Action<string>? report) => new(id, this, options, report);
 
     /// <param name="attempt">Runs at least once, and the limit never interrupts it.</param>
     /// <param name="report">Receives a line that says what the loop waits for.</param>
     /// <param name="limit">How long the loop waits before it throws the last temporary failure; null for no limit.</param>
-    public async Task<T> RunAsync<T>(
-        Guid id, Func<Task<T>> attempt, Action<string>? report, TimeSpan? limit, CancellationToken cancellationToken)
+    public Task<T> RunAsync<T>(
+        Guid id, Func<Task<T>> attempt, Action<string>? report, TimeSpan? limit, CancellationToken cancellationToken) =>
+        RunAsync(attempt, CreateWait(id, report), limit, options.Time, cancellationToken);
+
+    Task IStartWatch.WaitAsync(Guid id, Action<Hold?> onHold, CancellationToken cancellationToken) =>
+        waits.RunUntilStartAsync(id, onHold, cancellationToken);
+
+    Task<Approval> IStartWatch.ReadAsync(Guid id, CancellationToken cancellationToken) =>
+        ApprovalCheck.ReadAsync(once, id, cancellationToken);
+
+    /// <summary>The same loop for a caller that does not reach the server through an <see cref="ApprovalsClient"/>.</summary>
+    public static async Task<T> RunAsync<T>(
+        Func<Task<T>> attempt, StartWait wait, TimeSpan? limit, TimeProvider time, CancellationToken cancellationToken)
     {
-        using var deadline = new CancellationTokenSource(limit ?? Timeout.InfiniteTimeSpan, options.Time);
+        using var deadline = new CancellationTokenSource(limit ?? Timeout.InfiniteTimeSpan, time);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, deadline.Token);
-        var wait = CreateWait(id, report);
         while (true)
         {
             try

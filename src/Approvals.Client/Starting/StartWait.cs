@@ -4,7 +4,7 @@ using Approvals.Client.Transport;
 namespace Approvals.Client.Starting;
 
 /// <summary>The waits between the attempts to start one action. They use the client's shared wait, and report each cause once.</summary>
-internal sealed class StartWait(Guid id, DecisionWaits waits, Repeater once, ApprovalsClientOptions options, Action<string>? report)
+internal sealed class StartWait(Guid id, IStartWatch watch, ApprovalsClientOptions options, Action<string>? report)
 {
     private static readonly TimeSpan RunCheckInterval = TimeSpan.FromSeconds(1);
 
@@ -31,7 +31,7 @@ internal sealed class StartWait(Guid id, DecisionWaits waits, Repeater once, App
         lastCode = obstacle.Code;
         try
         {
-            await waits.RunUntilStartAsync(id, ReportHold, cancellationToken).ConfigureAwait(false);
+            await watch.WaitAsync(id, ReportHold, cancellationToken).ConfigureAwait(false);
         }
         catch (ApprovalsException lapsed) when (lapsed.Code == ErrorCodes.Expired)
         {
@@ -50,7 +50,7 @@ internal sealed class StartWait(Guid id, DecisionWaits waits, Repeater once, App
             {
                 await Task.Delay(RunCheckInterval, options.Time, cancellationToken).ConfigureAwait(false);
             }
-            while ((await ApprovalCheck.ReadAsync(once, id, cancellationToken).ConfigureAwait(false)).Running == running);
+            while ((await watch.ReadAsync(id, cancellationToken).ConfigureAwait(false)).Running == running);
         }
         catch (ApprovalsException failure) when (Exchange.CanRetry(failure))
         {

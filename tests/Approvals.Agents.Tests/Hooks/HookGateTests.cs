@@ -215,7 +215,7 @@ public sealed class HookGateTests
     [InlineData("revoked", "its approval is not valid (revoked)")]
     public async Task Call_is_refused_when_nobody_could_be_asked(string code, string words)
     {
-        api.Refusal = new RefusedException(code, "No.");
+        api.Refusal = Failures.Of(code, "No.");
         var reply = await AnswerAsync(WithId);
         DecisionIn(reply).ShouldBe("deny");
         reply.Output.ShouldContain(words);

@@ -1,8 +1,10 @@
+using System.Security.Authentication;
 using System.IO.Pipelines;
 using System.Text.Json.Nodes;
 using Approvals.Agents.Mcp;
 using Approvals.Agents.Requests;
 using Approvals.Agents.Tests.Support;
+using Approvals.Client;
 using Approvals.Testing;
 using ModelContextProtocol.Client;
 using ModelContextProtocol.Protocol;
@@ -39,7 +41,7 @@ public sealed class ApprovalToolsTests : IAsyncLifetime
     [InlineData(false)]
     public async Task Repeat_after_a_lost_answer_finds_the_same_request(bool passesKey)
     {
-        api.Refusal = new RefusedException("unavailable", "No answer came.") { IsOutcomeUnknown = true };
+        api.Refusal = new ApprovalsException("No answer came.", null, null, null);
         var advice = await AskAsync();
         advice.ShouldContain("Call the tool again with the same arguments");
         api.Refusal = null;
@@ -51,7 +53,8 @@ public sealed class ApprovalToolsTests : IAsyncLifetime
     [Fact]
     public async Task Failed_TLS_handshake_is_left_to_the_user()
     {
-        api.Refusal = new RefusedException("unavailable", "No.") { IsOutcomeUnknown = true, NothingWasSent = true, IsTlsFailure = true };
+        var handshake = new HttpRequestException(HttpRequestError.SecureConnectionError, "No.", new AuthenticationException());
+        api.Refusal = await UnreachableServer.FailureAsync(handshake);
         var advice = await AskAsync();
         advice.ShouldContain("Tell the user.");
         advice.ShouldNotContain("in a few seconds");
@@ -60,7 +63,7 @@ public sealed class ApprovalToolsTests : IAsyncLifetime
     [Fact]
     public async Task Call_that_sent_nothing_does_not_suggest_that_a_request_exists()
     {
-        api.Refusal = new RefusedException("unavailable", "Nothing was sent.") { IsOutcomeUnknown = true, NothingWasSent = true };
+        api.Refusal = await UnreachableServer.FailureAsync(new(HttpRequestError.ConnectionError, "Nothing was sent."));
         var advice = await AskAsync();
         advice.ShouldContain("Nothing was sent.");
         advice.ShouldNotContain("may have been created");
@@ -69,7 +72,7 @@ public sealed class ApprovalToolsTests : IAsyncLifetime
     [Fact]
     public async Task Call_that_meets_another_one_with_its_key_gets_the_answer_of_both()
     {
-        api.Refusal = new RefusedException("in-flight", "The same key is being used.");
+        api.Refusal = Failures.Of("in-flight", "The same key is being used.");
         api.Refusals = 2;
         (await AskAsync("pay-invoice-17")).ShouldContain("\"status\":\"pending\"");
         api.Approvals.Count.ShouldBe(1);
@@ -108,7 +111,7 @@ public sealed class ApprovalToolsTests : IAsyncLifetime
     [Fact]
     public async Task Request_that_was_refused_is_not_repeated_under_its_key()
     {
-        api.Refusal = new RefusedException("policy-violation", "The operator does not allow it.");
+        api.Refusal = Failures.Of("policy-violation", "The operator does not allow it.");
         (await AskAsync()).ShouldNotContain("idempotencyKey");
     }
 
@@ -139,7 +142,7 @@ public sealed class ApprovalToolsTests : IAsyncLifetime
     public async Task Wait_that_finds_the_approval_revoked_returns_its_state()
     {
         await AskAsync();
-        api.WaitFailures.Enqueue(new RefusedException("expired", "The approval is not valid."));
+        api.WaitFailures.Enqueue(Failures.Of("expired", "The approval is not valid."));
         api.BeforeWait = () => api.Decide("approved", approval => approval["revoked"] = JsonNode.Parse("""{"by":"user:ann"}"""));
         var arguments = new Dictionary<string, object?>(StringComparer.Ordinal) { ["id"] = api.Approvals.Single()["id"]!.GetValue<Guid>() };
         var waited = ((TextContentBlock)(await agent.CallToolAsync("wait_for_approval", arguments)).Content[0]).Text;

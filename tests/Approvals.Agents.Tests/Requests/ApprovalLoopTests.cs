@@ -85,7 +85,7 @@ public sealed class ApprovalLoopTests
                 return true;
             },
         };
-        (await Should.ThrowAsync<RefusedException>(() => RunAsync(call))).Code.ShouldBe(code);
+        (await Should.ThrowAsync<ApprovalsException>(() => RunAsync(call))).Code.ShouldBe(code);
         api.Keys.Count.ShouldBe(1);
     }
 
@@ -94,9 +94,9 @@ public sealed class ApprovalLoopTests
     [InlineData(ErrorCodes.Revoked)]
     public async Task Wait_that_finds_a_lapsed_approval_stops_with_the_exact_reason(string code)
     {
-        api.WaitFailures.Enqueue(new RefusedException(ErrorCodes.Expired, "The approval is not valid."));
+        api.WaitFailures.Enqueue(Failures.Of(ErrorCodes.Expired, "The approval is not valid."));
         var call = Once with { OnPending = () => api.Decide("approved", approval => Lapse(approval, code)) };
-        (await Should.ThrowAsync<RefusedException>(() => RunAsync(call))).Code.ShouldBe(code);
+        (await Should.ThrowAsync<ApprovalsException>(() => RunAsync(call))).Code.ShouldBe(code);
         api.Keys.Count.ShouldBe(1);
     }
 
@@ -104,7 +104,7 @@ public sealed class ApprovalLoopTests
     public async Task Unlimited_wait_survives_an_outage()
     {
         api.Decision = _ => "approved";
-        api.WaitFailures.Enqueue(new RefusedException(ErrorCodes.Unavailable, "No response.") { IsOutcomeUnknown = true });
+        api.WaitFailures.Enqueue(Failures.Of(ErrorCodes.Unavailable, "No response.", 503));
         var run = RunAsync(UntilDecided);
         run.IsCompleted.ShouldBeFalse();
         time.Advance(TimeSpan.FromSeconds(5));
@@ -117,8 +117,10 @@ public sealed class ApprovalLoopTests
     public async Task Start_is_repeated_with_its_key_after_a_freeze_or_an_outage(string code)
     {
         api.Decision = _ => "approved";
-        api.StartFailures.Enqueue(new RefusedException(code, "Not now.") { IsOutcomeUnknown = code == ErrorCodes.Unavailable });
-        (await RunAsync(UntilDecided)).Status.ShouldBe(ApprovalStatus.Approved);
+        api.StartFailures.Enqueue(Failures.Of(code, "Not now.", code == ErrorCodes.Unavailable ? 503 : 408));
+        var run = RunAsync(UntilDecided);
+        time.Advance(TimeSpan.FromSeconds(1));
+        (await run).Status.ShouldBe(ApprovalStatus.Approved);
         api.RunKeys.Count.ShouldBe(2);
         api.RunKeys.Distinct(StringComparer.Ordinal).ShouldHaveSingleItem().ShouldNotBe("key");
         api.Approvals.ShouldHaveSingleItem();
@@ -128,8 +130,8 @@ public sealed class ApprovalLoopTests
     public async Task Single_wait_reports_a_freeze_and_its_retry_uses_the_same_approval()
     {
         api.Decision = _ => "approved";
-        api.StartFailures.Enqueue(new RefusedException(ErrorCodes.Frozen, "Not now."));
-        (await Should.ThrowAsync<RefusedException>(() => RunAsync(Once))).Code.ShouldBe(ErrorCodes.Frozen);
+        api.StartFailures.Enqueue(Failures.Of(ErrorCodes.Frozen, "Not now."));
+        (await Should.ThrowAsync<ApprovalsException>(() => RunAsync(Once))).Code.ShouldBe(ErrorCodes.Frozen);
         (await RunAsync(Once)).Status.ShouldBe(ApprovalStatus.Approved);
         api.Approvals.ShouldHaveSingleItem();
     }

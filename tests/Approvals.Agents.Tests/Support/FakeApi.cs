@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Agents.Requests;
+using Approvals.Client;
 using Approvals.Client.Contracts;
 using Approvals.Domain.Json;
 
@@ -25,10 +26,10 @@ internal sealed partial class FakeApi : IApprovalApi
     public List<string> Keys { get; } = [];
 
     /// <summary>The exceptions that the next waits throw.</summary>
-    public Queue<RefusedException> WaitFailures { get; } = new();
+    public Queue<ApprovalsException> WaitFailures { get; } = new();
 
     /// <summary>The exceptions that the next starts throw.</summary>
-    public Queue<RefusedException> StartFailures { get; } = new();
+    public Queue<ApprovalsException> StartFailures { get; } = new();
 
     /// <summary>The keys of all starts, including refused ones.</summary>
     public List<string> RunKeys { get; } = [];
@@ -47,7 +48,7 @@ internal sealed partial class FakeApi : IApprovalApi
     /// <summary>Whether a policy sets what happens at the time-out.</summary>
     public bool SetsTimeoutAction { get; set; }
 
-    public RefusedException? Refusal { get; set; }
+    public ApprovalsException? Refusal { get; set; }
 
     /// <summary>How many more requests get the <see cref="Refusal"/>.</summary>
     public int Refusals { get; set; } = int.MaxValue;
@@ -88,9 +89,9 @@ internal sealed partial class FakeApi : IApprovalApi
             Bodies.Add(body.DeepClone().AsObject());
             Keys.Add(idempotencyKey);
             if (SetsTimeoutAction && body.ContainsKey("timeoutAction"))
-                throw new RefusedException("policy-violation", "The policy sets this.", new Dictionary<string, string[]>(StringComparer.Ordinal) { ["timeoutAction"] = ["Set by the policy."] });
+                throw Failures.Of("policy-violation", "The policy sets this.", errors: new Dictionary<string, string[]>(StringComparer.Ordinal) { ["timeoutAction"] = ["Set by the policy."] });
             if (keys.TryGetValue(idempotencyKey, out var found) && found["status"]!.GetValue<string>() == "approved" && ValidUntil <= TimeProvider.System.GetUtcNow())
-                throw new RefusedException("expired", "The approval has expired.");
+                throw Failures.Of("expired", "The approval has expired.");
             if (!keys.TryGetValue(idempotencyKey, out var approval) || collected.Contains(IdOf(approval)))
             {
                 keys[idempotencyKey] = approval = new JsonObject
@@ -112,7 +113,7 @@ internal sealed partial class FakeApi : IApprovalApi
             }
             else if (sent[idempotencyKey] != body.ToJsonString())
             {
-                throw new RefusedException("idempotency-key-reused", "Used with another body.") { Approval = Read(approval) };
+                throw Failures.Of("idempotency-key-reused", "Used with another body.", approval: Read(approval));
             }
 
             // The request was stored, and only its answer is lost.
@@ -159,8 +160,8 @@ internal sealed partial class FakeApi : IApprovalApi
                 throw failure;
             var approval = Read(id);
             if (approval.EffectiveStatus != EffectiveStatus.Approved)
-                throw new RefusedException(approval.Revoked is null ? "expired" : "revoked", "The approval is not valid.");
-            return Take(id) ? Task.FromResult(approval) : throw new RefusedException("already-collected", "Another run has used it.");
+                throw Failures.Of(approval.Revoked is null ? "expired" : "revoked", "The approval is not valid.");
+            return Take(id) ? Task.FromResult(approval) : throw Failures.Of("already-collected", "Another run has used it.");
         }
     }
 
@@ -186,7 +187,7 @@ internal sealed partial class FakeApi : IApprovalApi
         {
             var approval = Find(id);
             if (approval["status"]!.GetValue<string>() != "pending")
-                throw new RefusedException("already-decided", "The request is already decided.");
+                throw Failures.Of("already-decided", "The request is already decided.");
             Decide(approval, "cancelled", _ => approval["decision"]!["reason"] = reason);
             approval["decision"]!["reasonCode"] = reasonCode;
             return Read(approval);

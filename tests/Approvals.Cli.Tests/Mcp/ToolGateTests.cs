@@ -210,7 +210,7 @@ public sealed class ToolGateTests
     [Fact]
     public async Task Call_is_asked_for_once_when_the_answer_was_lost()
     {
-        api.Refusal = new RefusedException("unavailable", "No answer came.");
+        api.Refusal = Failures.Of("unavailable", "No answer came.");
         (await Gate().AskAsync(Call)).ShouldNotBeNull().ShouldContain("Call the tool again with the same arguments");
         api.Refusal = null;
         await Gate().AskAsync(Call);
@@ -220,7 +220,7 @@ public sealed class ToolGateTests
     [Fact]
     public async Task Nothing_runs_when_the_service_does_not_answer()
     {
-        api.Refusal = new RefusedException("unavailable", "No answer came.");
+        api.Refusal = Failures.Of("unavailable", "No answer came.");
         (await Gate().AskAsync(Call)).ShouldNotBeNull().ShouldContain("the request could not be created");
     }
 
