@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Akka.Actor;
-using Akka.Event;
 using Approvals.Client;
 using Approvals.Client.Contracts;
 
@@ -21,7 +20,7 @@ public sealed class DeploymentActor : ReceiveActor, IDisposable
         this.build = build;
         this.deploy = deploy;
         this.listener = listener;
-        ReceiveAsync<Approval>(DeployAsync);
+        Receive<Status.Success>(Finish);
         // After a restart, the cancelled wait of the previous instance arrives here.
         Receive<Status.Failure>(failure => failure.Cause is OperationCanceledException, _ => { });
         Receive<Status.Failure>(Finish);
@@ -33,40 +32,12 @@ public sealed class DeploymentActor : ReceiveActor, IDisposable
     protected override void PreStart()
     {
         var request = new CreateApproval { Title = $"Deploy build {build}", Context = JsonSerializer.SerializeToElement(new { build }) };
-        _ = client.AskAsync(request, resumeKey: $"deploy-{build}", stopping.Token).PipeTo(Self);
+        _ = client.RunAsync(request, (_, _) => deploy(build), resumeKey: $"deploy-{build}", stopping.Token)
+            .PipeTo(Self, success: () => new Status.Success(build));
     }
 
     /// <summary>Ends the wait. The request stays pending.</summary>
     protected override void PostStop() => stopping.Cancel();
-
-    private async Task DeployAsync(Approval approval)
-    {
-        Status status = new Status.Success(approval.Id);
-        try
-        {
-            await deploy(build);
-        }
-        catch (Exception failure)
-        {
-            // A restart would ask for another approval.
-            status = new Status.Failure(failure);
-        }
-
-        await ReportAsync(approval.Id, status is Status.Success ? ResultOutcome.Succeeded : ResultOutcome.Failed);
-        Finish(status);
-    }
-
-    private async Task ReportAsync(Guid id, ResultOutcome outcome)
-    {
-        try
-        {
-            await client.ReportResultAsync(id, new ResultReport(outcome), CancellationToken.None);
-        }
-        catch (ApprovalsException failure)
-        {
-            Context.GetLogger().Warning(failure, "The result of approval {0} could not be reported.", id);
-        }
-    }
 
     private void Finish(Status status)
     {

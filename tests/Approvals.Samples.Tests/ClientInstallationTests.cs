@@ -43,7 +43,7 @@ public sealed class ClientInstallationTests(LiveService service)
                 service, "bash", ["-c", script], ("HOME", folder), ("DOTNET_CLI_HOME", folder), ("NUGET_PACKAGES", Path.Combine(folder, "cache")), ("DOTNET_CLI_TELEMETRY_OPTOUT", "1"),
                 ("DOTNET_NOLOGO", "1"), ("MSBUILDDISABLENODEREUSE", "1"), ("UseSharedCompilation", "false"));
             (await build.ExitAsync(within: TimeSpan.FromMinutes(10))).ShouldBe(0, build.Output);
-            await using var run = Sample.Start(service, "dotnet", [Path.Combine(folder, "built/project.dll")]);
+            await using var run = Sample.StartIn(folder, service, "dotnet", [Path.Combine(folder, "built/project.dll")]);
             var id = (await run.AskedAsync())[0];
             await service.ApproveAsync("Deploy build 4711");
             (await run.ExitAsync()).ShouldBe(0, run.Output);

@@ -15,7 +15,8 @@ public sealed class FirstExampleTests(ConformanceServer server)
     public async Task DotNet_example_run_three_times_with_one_vote_deploys_once()
     {
         using var program = await DotNetProgram.CompileAsync(server.Service, FirstBlockOf(DotNetPage, "csharp"));
-        await ScenarioScript.RunThreeTimesAsync(server, new Example(["dotnet", program.Assembly], "Deploying"));
+        string[] command = ["env", "-C", program.Folder, "dotnet", program.Assembly];
+        await ScenarioScript.RunThreeTimesAsync(server, new Example(command, "Deploying"));
     }
 
     [Fact]

@@ -7,20 +7,33 @@ namespace Approvals.Samples.Tests.Support;
 /// <summary>A console program that uses the .NET client. Calling the compiler is much faster than building a project.</summary>
 internal sealed class DotNetProgram : IDisposable
 {
-    private readonly string folder = Directory.CreateTempSubdirectory("approvals-program-").FullName;
+    private const string ImplicitUsings = """
+        global using System;
+        global using System.Collections.Generic;
+        global using System.IO;
+        global using System.Linq;
+        global using System.Threading;
+        global using System.Threading.Tasks;
+        """;
 
     private DotNetProgram()
     {
     }
 
-    public string Assembly => Path.Combine(folder, "program.dll");
+    public string Folder { get; } = Directory.CreateTempSubdirectory("approvals-program-").FullName;
 
-    public static async Task<DotNetProgram> CompileAsync(LiveService service, string source)
+    public string Assembly => Path.Combine(Folder, "program.dll");
+
+    public static Task<DotNetProgram> CompileAsync(LiveService service, string source) =>
+        CompileAsync(service, [source], [typeof(ApprovalsClient).Assembly.Location]);
+
+    /// <param name="libraries">The assemblies to compile against. The program always runs with the client of this build.</param>
+    public static async Task<DotNetProgram> CompileAsync(LiveService service, string[] sources, string[] libraries)
     {
         var program = new DotNetProgram();
         try
         {
-            await program.BuildAsync(service, source);
+            await program.BuildAsync(service, [.. sources, ImplicitUsings], libraries);
             return program;
         }
         catch
@@ -30,25 +43,25 @@ internal sealed class DotNetProgram : IDisposable
         }
     }
 
-    public void Dispose() => Directory.Delete(folder, recursive: true);
+    public void Dispose() => Directory.Delete(Folder, recursive: true);
 
-    private async Task BuildAsync(LiveService service, string source)
+    private async Task BuildAsync(LiveService service, string[] sources, string[] libraries)
     {
         var tests = typeof(DotNetProgram).Assembly;
-        var client = typeof(ApprovalsClient).Assembly.Location;
-        File.Copy(client, Path.Combine(folder, Path.GetFileName(client)));
+        foreach (var library in libraries.Append(typeof(ApprovalsClient).Assembly.Location))
+            File.Copy(library, Path.Combine(Folder, Path.GetFileName(library)), overwrite: true);
         File.Copy(Path.ChangeExtension(tests.Location, "runtimeconfig.json"), Path.ChangeExtension(Assembly, "runtimeconfig.json"));
-        await File.WriteAllTextAsync(Path.Combine(folder, "Program.cs"), source);
-        await File.WriteAllTextAsync(Path.Combine(folder, "ImplicitUsings.cs"), "global using System;");
+        foreach (var (index, source) in sources.Index())
+            await File.WriteAllTextAsync(Path.Combine(Folder, $"Source{index}.cs"), source);
 
         var compiler = tests.GetCustomAttributes<AssemblyMetadataAttribute>().Single(metadata => metadata.Key == "Compiler").Value!;
-        var references = Directory.GetFiles(RuntimeEnvironment.GetRuntimeDirectory(), "System.*.dll").Append(client);
+        var references = Directory.GetFiles(RuntimeEnvironment.GetRuntimeDirectory(), "System.*.dll").Concat(libraries);
         string[] arguments =
         [
-            compiler, "-nologo", "-nullable:enable", "-warnaserror", $"-out:{Assembly}", "Program.cs", "ImplicitUsings.cs",
+            compiler, "-nologo", "-nullable:enable", "-warnaserror", "-nowarn:1701,1702", $"-out:{Assembly}", "*.cs",
             .. references.Select(reference => $"-reference:{reference}"),
         ];
-        await using var build = Sample.StartIn(folder, service, "dotnet", arguments);
+        await using var build = Sample.StartIn(Folder, service, "dotnet", arguments);
         (await build.ExitAsync(within: TimeSpan.FromMinutes(5))).ShouldBe(0, build.Output);
     }
 }
