@@ -263,7 +263,10 @@ public sealed record ApprovalView
     {
         var view = Of(approval.Under(facts.Freezes), now);
         var status = StartRules.Judge(approval, facts, now).Status;
-        return status == view.EffectiveStatus ? view : view with { EffectiveStatus = status, Hold = view.StartHold };
+        if (status == view.EffectiveStatus)
+            return view;
+        var successor = StartRules.SuccessorOf(facts.ApplyTo(approval), facts);
+        return view with { EffectiveStatus = status, Hold = view.StartHold, SupersededBy = successor };
     }
 
     /// <summary>The whole approval as a description of what has happened.</summary>

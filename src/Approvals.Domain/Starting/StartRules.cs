@@ -21,14 +21,16 @@ public static class StartRules
     public static StartVerdict Judge(Approval approval, StartFacts facts, DateTimeOffset now)
     {
         approval = facts.ApplyTo(approval);
-        var successor = approval switch
-        {
-            Approval.Decided { IsStartedWithoutClaim: true } => facts.Group?.SuccessorOf(approval, run: null),
-            Approval.Decided => approval.SupersededBy(),
-            _ => null,
-        };
-        return Judge(approval, facts.Freezes, now, successor);
+        return Judge(approval, facts.Freezes, now, SuccessorOf(approval, facts));
     }
+
+    /// <summary>The newer request that keeps an approval from being used or replayed; null if there is none.</summary>
+    internal static Guid? SuccessorOf(Approval approval, StartFacts facts) => approval switch
+    {
+        Approval.Decided { IsStartedWithoutClaim: true } => facts.Group?.SuccessorOf(approval, run: null),
+        Approval.Decided => approval.SupersededBy(),
+        _ => null,
+    };
 
     /// <summary>The answer for a start or a collection by one run. A caller who can never start does not wait.</summary>
     public static StartVerdict Judge(Approval approval, StartFacts facts, DateTimeOffset now, ApprovalCommand.Start command)
