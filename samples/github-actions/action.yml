@@ -26,7 +26,7 @@ inputs:
     description: The user who started the run, as user:NAME with their Approvals sign-in name. The initiator cannot vote on the request.
     default: user:${{ github.triggering_actor }}
   concurrency:
-    description: An optional concurrency key. A newer request with the same key supersedes a pending request and fails its job.
+    description: What is deployed where. The newest run with this value wins. The action reports no result, so a newer run does not wait for this job.
     default: ""
   context:
     description: A JSON object for the approvers and the policy, or @FILE.
@@ -66,12 +66,16 @@ runs:
         APPROVAL_FACTS: ${{ inputs.facts }}
         TITLE: ${{ inputs.title }}
         # A job that restarts after a lost runner resumes its request, and a rerun asks again.
-        # Only the check run distinguishes two calls of a reusable workflow, or the jobs of a matrix.
-        APPROVAL_RUN_KEY: github-${{ github.repository_id }}-${{ github.run_id }}-${{ github.run_attempt }}-${{ github.job }}-${{ job.check_run_id }}-${{ inputs.key }}
+        # Only the check run distinguishes two calls of a reusable workflow. GitHub Enterprise Server may lack it, so the index
+        # distinguishes the jobs of a matrix.
+        APPROVAL_RUN_KEY: github-${{ github.repository_id }}-${{ github.run_id }}-${{ github.run_attempt }}-${{ github.job }}-${{ job.check_run_id }}-${{ strategy.job-index }}-${{ inputs.key }}
       run: |
         # GitHub tells only the process of this step that the job was cancelled. As that process approved.sh withdraws the request.
         unset APPROVAL_KEY
         # The default audience is the URL without a slash at the end.
         [ -n "${AUDIENCE:-}" ] || APPROVALS_OIDC_AUDIENCE=${APPROVALS_URL%/}
-        exec "$GITHUB_ACTION_PATH/../shell/approved.sh" "$TITLE" sh -c '
-          printf "%s\n" "id=$APPROVALS_ID" "approved-by=$APPROVALS_APPROVED_BY" "inputs=$APPROVALS_INPUTS" >>"${GITHUB_OUTPUT:-/dev/null}"'
+        # The script gets no command, because it would report that command's result as the result of the deployment.
+        exec sh -c '
+          . "$0"
+          printf "%s\n" "id=$APPROVALS_ID" "approved-by=$APPROVALS_APPROVED_BY" "inputs=$APPROVALS_INPUTS" >>"${GITHUB_OUTPUT:-/dev/null}"
+        ' "$GITHUB_ACTION_PATH/../shell/approved.sh" "$TITLE"

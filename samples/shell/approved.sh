@@ -9,7 +9,8 @@
 #   APPROVERS                The principals who can approve, separated by commas.
 #   APPROVAL_POLICY          The named policy to use.
 #   APPROVAL_INITIATOR       The user who started the run, as user:NAME.
-#   APPROVAL_CONCURRENCY     A newer request with the same value supersedes a pending one.
+#   APPROVAL_CONCURRENCY     What is deployed where. Runs with the same value start in order, and the newest wins.
+#                            A newer run waits for the command. Without a command, there is no result, so it does not wait.
 #   APPROVAL_CONTEXT         A JSON object for the approvers, or @FILE.
 #   APPROVAL_FILES           Files for the approvers, one per line.
 #   APPROVAL_FACTS           "false" omits the commit, ref, repository and link to the run.
@@ -20,6 +21,7 @@
 # The command gets APPROVALS_ID, APPROVALS_APPROVED_BY (separated by commas) and APPROVALS_INPUTS (JSON).
 # Exits 10 if the request was rejected, 12 if it was cancelled, 14 if the approval no longer applies, and 1 on an error.
 # Otherwise it exits with the command's code. If it is stopped before the decision, it cancels the request.
+# It passes a signal on to a running command, and reports the result when the command has ended.
 set -eu
 server=${APPROVALS_URL:-http://localhost:8080}
 server=${server%"${server##*[!/]}"}
@@ -28,6 +30,7 @@ url=$server/api/approvals
 https=https:${url#http:}
 title=${1:?usage: $0 TITLE COMMAND [ARGUMENT ...]}
 shift
+has_command=${1+yes}
 run=$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')
 key=${APPROVAL_KEY:-${APPROVAL_RUN_KEY:-$run}}
 until_collected=''
@@ -36,6 +39,12 @@ ended='The program that asked has ended.'
 ask_again=15 not_yet=16
 id='' waiting='' stopped='' reported='' look=${APPROVAL_LOOK:-}
 token_attempts=5
+# The approvals under which this script runs, outermost first. The server keeps a request from waiting for them.
+enclosing_ids=$(printf '%s\n' "${APPROVALS_ENCLOSING_IDS:-}" "${APPROVALS_ID:-}" | tr , '\n' | grep -Ex '[0-9a-fA-F-]{36}' | head -n 32 |
+  tr '\n' ,)
+enclosing_ids=${enclosing_ids%,}
+# "yes" from the start until the result is reported, and "maybe" while the response to a start is missing.
+owes_result=''
 
 # Functions in parentheses run in a subshell, so that their variables cannot overwrite the environment of the command.
 
@@ -493,12 +502,31 @@ gate() {
   case $answer$(body_of "$response" | member startHold) in 200:approved::\{*) answer=409:pending:frozen: ;; esac
 }
 
-use() { consult --max-time 20 -X POST -H 'Content-Length: 0' -H "Idempotency-Key: $run" "$url/$id/$1"; }
+# use ROUTE BODY
+use() { consult --max-time 20 -H 'Content-Type: application/json' --data-binary "$2" -H "Idempotency-Key: $run" "$url/$id/$1"; }
 
+# Servers before 0.7.0 cannot start without using up the approval, so APPROVAL_KEY only checks it.
 # Servers before 0.6.0 collect and check in two calls. Servers before 0.1.0 can only check.
 start_on_older_server() {
-  use collect
+  if [ -n "${APPROVAL_KEY:-}" ]; then
+    gate 0
+    return
+  fi
+  use collect ''
   case $answer$response in 200:*"\"id\":\"$id\""* | 404:::*) gate 0 ;; esac
+}
+
+# With APPROVAL_KEY, the start does not use up the approval. With a command, it promises a result, for which newer runs wait.
+call_start() {
+  start_options=$({
+    [ -z "${APPROVAL_KEY:-}" ] || say '"claim": false'
+    [ -z "$has_command" ] || say '"reportsResult": true'
+  } | joined)
+  use start "{$start_options}"
+  case $answer in
+    404:::) start_on_older_server ;;
+    400::invalid-request:) [ -z "$(body_of "$response" | member errors | member claim)" ] || start_on_older_server ;;
+  esac
 }
 
 detail() { body_of "$response" | members | text '^"detail":'; }
@@ -517,7 +545,7 @@ judge() {
     200:cancelled:*) say "Cancelled: $title: $(reason)" >&2; exit 12 ;;
     # The gate also reports a revocation as "expired". Asking again with the same key tells them apart.
     ???:expired:* | 410:*:expired: | 410:*:revoked: | 410:*:erased:) code=$ask_again; [ -z "$was_approved" ] || lapsed "$(detail)" ;;
-    409:*:superseded:) lapsed "$(detail)" ;;
+    409:*:superseded:) lapsed "$(detail)${APPROVAL_KEY:+ If a program has several named steps, set concurrency only on the last one.}" ;;
     409:*:already-collected:) code=$ask_again; [ -n "$until_collected" ] || lapsed 'Another run has used this approval.' ;;
     30?:::"$https"/*) fail "The server redirected to ${https%/api/approvals}. Set APPROVALS_URL to that URL." ;;
     000:* | 30[237]:* | 408:* | 429:* | 5*) sleep 1 ;;
@@ -536,19 +564,19 @@ await_decision() {
   waiting=''
 }
 
-# The answer to a wait can be stale, so only this call allows the command to run. With APPROVAL_KEY, it does not use up the approval.
+# The answer to a wait can be stale, so only this call allows the command to run.
 start() {
   was_approved=yes
   require_unchanged
-  if [ -n "${APPROVAL_KEY:-}" ]; then
-    gate 0
-  else
-    use start
-    case $answer in
-      404:::) start_on_older_server ;;
-      3*) fail "A proxy intercepted the call and redirected to ${answer#*:*:*:}" ;;
-    esac
-  fi
+  owed_before=$owes_result
+  owes_result=${has_command:+maybe}
+  call_start
+  case $answer in
+    200:approved:*) owes_result=$has_command ;;
+    000:* | 5*) ;;
+    *) owes_result=$owed_before ;;
+  esac
+  case $answer in 3*) fail "A proxy intercepted the call and redirected to ${answer#*:*:*:}" ;; esac
   judge
 }
 
@@ -563,8 +591,10 @@ reason() {
 # send FACTS: Sets created to the response.
 send() {
   sent_facts=$1 lost=0 patience='--retry 10 --retry-connrefused'
+  # curl omits a header that has no value.
+  enclosing_header="Enclosing-Approvals:${APPROVAL_CONCURRENCY:+$enclosing_ids}"
   # shellcheck disable=SC2086 # The variable holds several arguments.
-  until created=$(post "$(body "$1")" $patience -H "Idempotency-Key: $key" "$url$until_collected"); do
+  until created=$(post "$(body "$1")" $patience -H "Idempotency-Key: $key" -H "$enclosing_header" "$url$until_collected"); do
     fault=$?
     if [ -n "$stopped" ]; then
       # Ctrl-C also ends curl. The request may exist, and the key finds it.
@@ -612,7 +642,7 @@ needs_new_key() {
 }
 
 ask() {
-  id='' was_approved=''
+  id='' was_approved='' owes_result=''
   offered_facts=$(safe_facts) || offered_facts=''
   # Without a key from the caller, there is no request to withdraw yet.
   [ -z "$stopped" ] || [ -n "${APPROVAL_KEY:-}$until_collected" ] || exit "$stopped"
@@ -633,6 +663,118 @@ ask() {
   [ -z "$stopped" ] || stop "$stopped"
   echo "Waiting for $server/approvals/$id" >&2
   report_wait "$created"
+}
+
+# ---- The command and its result
+
+# report_result BODY: Newer runs wait for the result, so with a concurrency value it is retried for five minutes. A signal ends the retries.
+report_result() {
+  owes_result='' retry_seconds=${APPROVAL_CONCURRENCY:+300}
+  retry_until=$(($(date +%s) + ${retry_seconds:-10}))
+  trap 'retry_until=0' HUP INT TERM
+  while :; do
+    response=$(post "$1" --max-time 10 "$url/$id/result" 2>/dev/null) || response='code: 000'
+    case $(status_of "$response"):$(body_of "$response" | member code | tr -d '"') in
+      # Servers before 0.3.0 do not accept results. The result of a replay frees the group even if the approval has one.
+      200:* | 404: | 409:already-reported) return 0 ;;
+      000:* | 30[237]:* | 408:* | 429:* | 5*) [ "$(date +%s)" -lt "$retry_until" ] || break ;;
+      *) break ;;
+    esac
+    sleep 1 || :
+  done
+  say "Warning: the result of request $id could not be reported. $(detail)" >&2
+}
+
+# Frees the concurrency group if the script exits between the start and the command.
+abandon() {
+  if [ "$owes_result" = maybe ]; then
+    # Another run may have used the approval, and a result would free the group from that run.
+    call_start
+    case $answer in 200:approved:*) owes_result=yes ;; esac
+  fi
+  [ "$owes_result" != yes ] || report_result '{"outcome": "failed", "message": "The command did not run."}'
+}
+
+# Replaces a background process with a command. The shell makes such a process ignore Ctrl-C, and not every shell can undo that itself.
+exec_interruptible() {
+  trap - INT QUIT
+  if env --default-signal=INT,QUIT true 2>/dev/null; then
+    exec env --default-signal=INT,QUIT sh -c 'exec "$@"' "$0" "$@"
+  fi
+  exec "$@"
+}
+
+# Opens a pipe as descriptors 6 and 7. The command's processes inherit 7, so reading 6 ends when all of them have exited.
+open_lifeline() {
+  exec 7>/dev/null 6</dev/null
+  lifeline_folder=$(mktemp -d 2>/dev/null) || return 0
+  if mkfifo "$lifeline_folder/pipe" 2>/dev/null; then
+    # shellcheck disable=SC2094 # These are the two ends of the pipe.
+    exec 7<>"$lifeline_folder/pipe" 6<"$lifeline_folder/pipe"
+  fi
+  rm -r "$lifeline_folder"
+}
+
+# Starts an idle process that only a signal to the whole process group ends early.
+start_detector() {
+  exec_interruptible cat <&6 >/dev/null 2>&1 &
+  detector_pid=$!
+}
+
+# Succeeds if a signal had already ended the detector.
+stop_detector() {
+  kill -KILL "$detector_pid" 2>/dev/null || :
+  wait "$detector_pid" 2>/dev/null && detector_code=0 || detector_code=$?
+  case $detector_code in 129 | 130 | 143) ;; *) false ;; esac
+}
+
+descendants_of() {
+  ps -A -o pid= -o ppid= 2>/dev/null | awk -v root="$1" '
+    { parent[$1] = $2 }
+    END { for (pid in parent) for (at = parent[pid]; at > 1; at = parent[at]) if (at == root) print pid }'
+}
+
+# forward SIGNAL: The command must not get a signal twice. Terraform, for example, would skip its cleanup.
+forward() {
+  stopped=$1 wait_again=yes
+  [ -n "$detector_pid" ] || return 0
+  if ! stop_detector; then
+    leftover_pids="$leftover_pids $(descendants_of "$command_pid")"
+    kill "-$1" "$command_pid" 2>/dev/null || :
+  fi
+  start_detector
+}
+
+# The processes that a stopped command leaves behind must not overlap with the next run.
+await_leftovers() {
+  # shellcheck disable=SC2086 # The variable holds several arguments.
+  kill -TERM $leftover_pids 2>/dev/null || :
+  until cat <&6 >/dev/null; do [ $? -gt 128 ] || break; done
+}
+
+# Sets code. A shell runs no trap during a foreground command, so the command runs in the background, with the script's input.
+run_command() {
+  open_lifeline
+  command exec 5<&0 || exec 5</dev/null
+  detector_pid='' leftover_pids='' wait_again=''
+  trap 'forward HUP' HUP
+  # If SIGINT has not reached the command, the command may be unable to receive it.
+  trap 'forward TERM' INT TERM
+  exec_interruptible "$@" <&5 5<&- 6<&- &
+  command_pid=$!
+  exec 5<&- 7>&-
+  start_detector
+  [ -z "$stopped" ] || forward "$stopped"
+  wait "$command_pid" 2>/dev/null && code=0 || code=$?
+  while [ -n "$wait_again" ]; do
+    wait_again=''
+    # 127: the signal did not interrupt the previous wait, which therefore returned the command's code.
+    wait "$command_pid" 2>/dev/null && waited_code=0 || waited_code=$?
+    [ "$waited_code" = 127 ] || code=$waited_code
+  done
+  trap : HUP INT TERM
+  stop_detector || :
+  if [ -n "$stopped" ] && [ "$code" != 0 ] && [ -n "${APPROVAL_CONCURRENCY:-}" ]; then await_leftovers; fi
 }
 
 # ---- Main
@@ -661,6 +803,7 @@ case $(trim "${APPROVAL_FACTS:-}") in
   *) fail 'APPROVAL_FACTS must be true or false.' ;;
 esac
 
+trap abandon EXIT
 trap 'stop 129' HUP
 trap 'stop 130' INT
 trap 'stop 143' TERM
@@ -671,7 +814,6 @@ while [ "$code" = "$ask_again" ] || [ "$code" = "$not_yet" ]; do
   await_decision
   [ "$code" != 0 ] || start
 done
-trap - HUP INT TERM
 case $code in
   0) ;;
   10 | 12 | 13 | 14) exit "$code" ;;
@@ -684,4 +826,12 @@ APPROVALS_APPROVED_BY=$(say "$decided" | member by | sed 's/^\["*//; s/"*\]$//; 
 [ -n "$APPROVALS_APPROVED_BY" ] || APPROVALS_APPROVED_BY=$(body_of "$response" | member votes | approving_voters | joined)
 APPROVALS_INPUTS=$(say "$decided" | member inputs | sed 's/^null$//')
 export APPROVALS_ID="$id" APPROVALS_APPROVED_BY APPROVALS_INPUTS="${APPROVALS_INPUTS:-"{}"}"
-[ $# = 0 ] || exec "$@"
+[ -z "$enclosing_ids" ] || export APPROVALS_ENCLOSING_IDS="$enclosing_ids"
+# Without a command, the script does not exit, so a shell that sources it gets these variables.
+if [ -n "$has_command" ]; then
+  run_command "$@"
+  outcome=failed
+  [ "$code" != 0 ] || outcome=succeeded
+  report_result "{\"outcome\": \"$outcome\", \"exitCode\": $code}"
+  exit "$code"
+fi

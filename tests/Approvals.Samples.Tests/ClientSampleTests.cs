@@ -83,7 +83,7 @@ public sealed class ClientSampleTests(LiveService service)
                     : Results.Created($"/api/approvals/{key.Length}", new { id = $"{key.Length}" });
             });
             app.MapGet("/api/approvals/{id}", (string id) => Results.Json(new { id, decision = new { by = Array.Empty<string>() } }));
-            app.MapGet("/api/approvals/{id}/{wait}", (string id, HttpContext context) =>
+            app.Map("/api/approvals/{id}/{call}", (string id, HttpContext context) =>
             {
                 var isExpired = id == $"{"build+".Length}";
                 context.Response.Headers["Approval-Status"] = isExpired ? "expired" : "approved";

@@ -67,6 +67,7 @@ public sealed class ShellStartTests : IAsyncLifetime
 
     [Theory]
     [InlineData(Current)]
+    [InlineData("0.6.0")]
     [InlineData(Older)]
     public async Task Replay_of_a_used_approval_waits_for_the_end_of_a_freeze(string version)
     {

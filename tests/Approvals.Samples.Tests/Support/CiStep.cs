@@ -34,6 +34,7 @@ internal static partial class CiStep
             ["github.run_attempt"] = "1",
             ["github.job"] = "deploy",
             ["job.check_run_id"] = "51",
+            ["strategy.job-index"] = "0",
             ["inputs.approvers"] = "group:ops",
         };
         foreach (var (name, value) in expressions)
