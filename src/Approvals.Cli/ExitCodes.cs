@@ -46,7 +46,7 @@ internal static class ExitCodes
     public static int OfRefusal(string code) => code switch
     {
         ErrorCodes.Expired or ErrorCodes.Revoked or ErrorCodes.Superseded => Expired,
-        ErrorCodes.Frozen => Pending,
+        ErrorCodes.Frozen or ErrorCodes.InProgress => Pending,
         _ => Error,
     };
 

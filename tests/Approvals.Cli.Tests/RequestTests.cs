@@ -251,7 +251,7 @@ public sealed class RequestTests : IDisposable
 
         service = new FakeService().On(Create, FakeService.Approval("cancelled", "cancel").Replace("Tests are red.", reason, StringComparison.Ordinal)).On(Create, FakeService.Approval("approved"));
         (await Run.Async(service, command)).Exit.ShouldBe(0);
-        service.Calls.Select(call => call.IdempotencyKey).OfType<string>().ShouldBe(["build-4711", "build-4711+"]);
+        service.Calls.Where(call => call.Line == Create).Select(call => call.IdempotencyKey).ShouldBe(["build-4711", "build-4711+"]);
         (await Run.Async(new FakeService().On(Create, FakeService.Approval("cancelled", "cancel")), command)).Exit.ShouldBe(12, "a person withdrew it");
     }
 

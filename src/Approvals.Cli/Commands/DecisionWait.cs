@@ -26,6 +26,9 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
     /// <summary>Whether the caller starts the action next. The start is then the only check of the approval.</summary>
     public bool IsFollowedByStart { get; init; }
 
+    /// <summary>Whether the requester acts after this command. The check is then a start that leaves the approval unused.</summary>
+    public bool RecordsStart { get; init; }
+
     /// <summary>What remains of the limit; null if there is none.</summary>
     public TimeSpan? TimeLeft
     {
@@ -49,7 +52,9 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
 
     /// <summary>The exit code for an approval that was read earlier. It is 0 only if the approval passes the check now.</summary>
     public static async Task<int> CodeAsync(ApprovalsClient client, Approval approval, CancellationToken cancellationToken) =>
-        ExitCodes.Of(approval.Status == ApprovalStatus.Approved ? await CheckAsync(client, approval.Id, cancellationToken) : approval);
+        ExitCodes.Of(approval.Status == ApprovalStatus.Approved
+            ? await CurrentAsync(client.EnsureApprovedAsync(approval.Id, cancellationToken))
+            : approval);
 
     /// <param name="approval">The approval as it was read or created.</param>
     /// <returns>
@@ -64,7 +69,7 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
             approval = await WithdrawAsync(approval);
         // It can have been approved at the last moment before the withdrawal.
         if (isWithdrawn && approval.Status == ApprovalStatus.Approved)
-            approval = await CheckAsync(client, approval.Id, cancellationToken);
+            approval = await CheckAsync(approval.Id, cancellationToken);
         var code = isWithdrawn && approval.Status == ApprovalStatus.Cancelled ? ExitCodes.Pending : ExitCodes.Of(approval);
 
         // Whoever stops the command does not want what would follow an approval, even if it was there at that moment.
@@ -93,12 +98,27 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
 
     private void Report(string line) => session.Terminal.Tell(HiddenCharacters.MarkLine(line));
 
-    /// <returns>The current approval, even if it did not pass the check.</returns>
-    private static async Task<Approval> CheckAsync(ApprovalsClient client, Guid id, CancellationToken cancellationToken)
+    private async Task<Approval> CheckAsync(Guid id, CancellationToken cancellationToken)
     {
         try
         {
-            return await client.EnsureApprovedAsync(id, cancellationToken);
+            if (RecordsStart)
+                return await CurrentAsync(client.Starts.TryStartWithoutClaimAsync(id, reportsResult: false, cancellationToken));
+        }
+        catch (ApprovalsException lapsed) when (lapsed.Code is ErrorCodes.Expired or ErrorCodes.Revoked or ErrorCodes.Erased)
+        {
+            // These refusals can omit the approval. They are permanent, so the read reports the same.
+        }
+
+        return await CurrentAsync(client.EnsureApprovedAsync(id, cancellationToken));
+    }
+
+    /// <returns>The current approval, even if it did not pass the check.</returns>
+    private static async Task<Approval> CurrentAsync(Task<Approval> check)
+    {
+        try
+        {
+            return await check;
         }
         catch (ApprovalsException refusal)
             when (refusal.Problem?.Approval is { EffectiveStatus: not null } read && ApprovalCheck.RefusalOf(read) is not null)
@@ -122,8 +142,7 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
             if (approval.IsFrozen || approval.Status != ApprovalStatus.Approved || IsFollowedByStart)
                 return approval;
             var id = approval.Id;
-            approval = await client.Starts.RunAsync(
-                id, () => CheckAsync(client, id, cancellationToken), Report, TimeLeft, cancellationToken);
+            approval = await client.Starts.RunAsync(id, () => CheckAsync(id, cancellationToken), Report, TimeLeft, cancellationToken);
             if (!approval.IsFrozen)
                 return approval;
         }

@@ -10,7 +10,9 @@ internal static class RequestCommand
 {
     public static Command Build(Session session)
     {
-        var options = new RequestOptions("Required unless --file sets it.");
+        var options = new RequestOptions(
+            "Required unless --file sets it.",
+            "This command reports no result, so a newer run does not wait for your action. To make it wait, use 'approvals run'.");
         var key = new Option<string?>("--idempotency-key") { Description = "A key that makes retries safe. Running the command again with the same key returns the existing request.", HelpName = "KEY" };
         var wait = new Option<bool>("--wait") { Description = "Wait for the decision. The exit code indicates the outcome." };
         var limit = DecisionWait.LimitOption();
@@ -55,7 +57,14 @@ internal static class RequestCommand
             if (isWaiting && !isWithdrawn && parsed.GetValue(key) is null)
                 session.Terminal.Note($"To resume after an interruption, run the command again with --idempotency-key {chosen}");
             if (isWaiting)
-                return await new DecisionWait(session, client, parsed.GetValue(limit), isWithdrawn, parsed.GetValue(audience)).RunAsync(parsed, approval, stop.Token);
+            {
+                var decision = new DecisionWait(session, client, parsed.GetValue(limit), isWithdrawn, parsed.GetValue(audience))
+                {
+                    RecordsStart = true,
+                };
+                return await decision.RunAsync(parsed, approval, stop.Token);
+            }
+
             session.Print(parsed, ApprovalView.Details(approval, session.PageOf(approval.Id)));
             await RequestCreation.NoteGoingBackAsync(session.Terminal, client, approval, cancellationToken);
             session.Terminal.TellNotes();

@@ -47,12 +47,7 @@ internal sealed class RequestOptions
         HelpName = "USER",
     };
 
-    private readonly Option<string?> concurrency = new("--concurrency")
-    {
-        Description = "What is deployed where, such as shop-production. Runs with the same value start in order, and the newest wins. "
-            + "In a Git checkout, the request lists the latest commits.",
-        HelpName = "TEXT",
-    };
+    private readonly Option<string?> concurrency = new("--concurrency") { HelpName = "TEXT" };
 
     private readonly Option<string?> highlights = new("--highlights")
     {
@@ -129,8 +124,11 @@ internal sealed class RequestOptions
     };
 
     /// <param name="withoutTitle">A sentence for the help that says what happens without <c>--title</c>.</param>
-    public RequestOptions(string withoutTitle)
+    /// <param name="overlap">A sentence for the help that says whether a newer run waits for this one.</param>
+    public RequestOptions(string withoutTitle, string overlap)
     {
+        concurrency.Description = "What is deployed where, such as shop-production. Runs with the same value start in order, "
+            + $"and the newest wins. {overlap} In a Git checkout, the request lists the latest commits.";
         title.Description = $"A one-line summary of the request. {withoutTitle}";
         onTimeout.AcceptOnlyFromAmong("reject", "approve", "escalate");
         priority.AcceptOnlyFromAmong("low", "normal", "high", "critical");

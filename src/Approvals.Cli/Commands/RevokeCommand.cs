@@ -25,6 +25,8 @@ internal static class RevokeCommand
                 session.Terminal.Tell("The workflow had already started. The revocation stops only the jobs that had not begun.");
             else if (approval.CollectedAt is not null)
                 session.Terminal.Tell("The revocation came too late: the requester had already picked up the approval.");
+            else if (approval.Attempts > 0)
+                session.Terminal.Tell("The action had already started. The revocation only prevents it from starting again.");
             if (approval.Redeemed.Count > 0)
                 session.Terminal.Tell("Tokens that were already issued cannot be recalled. They remain valid until they expire.");
             if (approval.Decision?.Allowance is { } granting)

@@ -28,6 +28,7 @@ internal static class ApprovalView
         ("Changes", Lines(SourceText.Changes(content?.Changes))),
         ("Approved with", approval.Decision is { Outcome: ApprovalStatus.Approved } given ? ValuesOf(approval, given.Inputs) : null),
         (approval.Administration == true ? "Applied" : "Started", Format.Text(StartOf(approval))),
+        ("Attempts", approval.Attempts > 1 ? Format.Text($"{approval.Attempts}") : null),
         ("Result", ResultOf(approval)),
         ("Unchecked", UncheckedRules(approval.Unchecked)),
         ("Revoked by", Format.Text(approval.Revoked is { } revoked ? $"{revoked.By}, {Format.Time(revoked.At)}{Suffix(revoked.Reason)}" : null)),
@@ -173,6 +174,8 @@ internal static class ApprovalView
     {
         { CollectedAt: { } at, Revoked: null } => Format.Time(at),
         { CollectedAt: { } at } => $"{Format.Time(at)}, before the revocation",
+        { Attempts: > 0, Revoked: null } => "yes, without using up the approval",
+        { Attempts: > 0 } => "yes, before the revocation",
         { Status: ApprovalStatus.Approved, IsCollectionKnown: true, Administration: true } =>
             ExitCodes.Of(approval) == ExitCodes.Ok ? "not yet" : "no, the change has lapsed",
         { RestoredAt: not null, Result: null } => "unknown, because a restore of the database lost recent changes",

@@ -21,8 +21,6 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
 {
     public const string TokenVariable = "APPROVALS_REDEEMED_TOKEN";
 
-    public const string AlreadyUsed = "Another run has already used this approval. To ask again, use a new idempotency key.";
-
     /// <summary>Half of the server's limit for a message.</summary>
     private const int LongestMessage = 1000;
 
@@ -49,6 +47,15 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
         $"The approval has not been used. To use it, undo the change and repeat the command with --idempotency-key {Key}. "
         + $"To allow changes during the wait, make a new request with --no-pin PATH. {RunPins.HowToNarrow}";
 
+    /// <summary>In CI, the pipeline file sets the key, so the remedy is something that the CI page offers.</summary>
+    public static string DescribeEarlierUse(Session session)
+    {
+        var remedy = CiFacts.IsInCi(session.Environment)
+            ? "retry the CI job that created the request, and then this job. If that does not change --idempotency-key, run a new pipeline"
+            : "use a new idempotency key";
+        return $"Another run has already used this approval. To ask again, {remedy}.";
+    }
+
     /// <summary>Says that the command did not run. The request is not printed, because its arguments may contain secrets.</summary>
     public int Refuse(string? reason, int code)
     {
@@ -72,7 +79,7 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
         }
         catch (ApprovalsException taken) when (taken.Code == ErrorCodes.AlreadyCollected)
         {
-            return Refuse(AlreadyUsed, ExitCodes.Expired);
+            return Refuse(DescribeEarlierUse(session), ExitCodes.Expired);
         }
         catch (ApprovalsException lapsed)
             when (lapsed.Code is ErrorCodes.Expired or ErrorCodes.Revoked or ErrorCodes.Erased or ErrorCodes.Superseded)
@@ -108,6 +115,8 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
     private ProcessStartInfo CreateCommand(string program, List<string> arguments)
     {
         var command = new ProcessStartInfo(program, arguments) { UseShellExecute = false };
+        if (EnclosingApprovals.Value(session.Environment) is { } enclosing)
+            command.Environment[EnclosingApprovals.Variable] = enclosing;
         command.Environment["APPROVALS_ID"] = approval.Id.ToString();
         command.Environment["APPROVALS_APPROVED_BY"] = string.Join(',', approval.DecidedBy);
         command.Environment["APPROVALS_INPUTS"] = approval.Decision!.Inputs is { ValueKind: JsonValueKind.Object } inputs

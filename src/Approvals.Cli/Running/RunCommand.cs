@@ -18,7 +18,7 @@ internal sealed class RunCommand(Session session)
 {
     private const string Usage = "Write the command after '--', as in: approvals run --approver group:ops -- ./deploy.sh production";
 
-    private readonly RequestOptions options = new("Default: the command.");
+    private readonly RequestOptions options = new("Default: the command.", "A newer run waits until this command has ended.");
     private readonly Option<TimeSpan?> limit = DecisionWait.LimitOption();
     private readonly Option<string?> sampleClaims = SampleClaimsOption.Create();
     private readonly Option<bool> wait = new("--wait") { Description = "Has no effect, because this command always waits." };

@@ -41,7 +41,7 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
         if (CiFacts.IsInCi(session.Environment) && !NamesPerson(created))
             session.Terminal.Note(RunStarters.NobodyExcluded);
         if (created.CollectedAt is not null)
-            return (created, ExitCodes.Expired, ApprovedRun.AlreadyUsed);
+            return (created, ExitCodes.Expired, ApprovedRun.DescribeEarlierUse(session));
         var record = new PinRecord(session.Environment, created.Id);
         if (RunnerChange.IsAllowedBy(created.Context))
             digests = [];

@@ -98,6 +98,92 @@ public sealed class RunOrderTests(RealService service) : IClassFixture<RealServi
         (await next.EndAsync()).Exit.ShouldBe(0);
     }
 
+    [Fact]
+    public async Task Nested_runs_neither_wait_for_the_outer_one_nor_replace_a_newer_one()
+    {
+        var gate = $"approvals run --policy {policy} --concurrency production --";
+        // The run in between has no concurrency value, so only the inherited IDs connect the innermost run with the outermost.
+        var nested = $"{gate} approvals run --policy {policy} -- {gate} sh -c \"echo inner >>deployed.log\"";
+        (await scripts.RunAsync("mkfifo finish")).Exit.ShouldBe(0);
+        var (outer, outerId) = await ApprovedAsync("ci", $"echo running >&2; cat finish; {nested}; echo outer >>deployed.log");
+        await outer.SaysAsync("running\n");
+        var newer = Start($"{gate} sh -c 'echo v2 >>deployed.log'");
+        var pending = await Approver.IdInAsync(newer);
+
+        (await scripts.RunAsync(": >finish")).Exit.ShouldBe(0);
+        List<string> asked = [outerId];
+        while (asked.Count < 4)
+        {
+            asked.Add(await Approver.NextIdInAsync(outer, [.. asked]));
+            if (asked.Count < 4)
+                await scripts.Ann.ApproveAsync(asked[^1]);
+        }
+
+        await scripts.Ann.ApproveAsync(pending);
+        await newer.SaysAsync("Waiting for the result of request");
+        await scripts.Ann.ApproveAsync(asked[^1]);
+
+        (await outer.EndAsync()).Exit.ShouldBe(0, outer.Error);
+        (await newer.EndAsync()).Exit.ShouldBe(0, newer.Error);
+        Deployed.ShouldBe(["inner", "outer", "v2"]);
+    }
+
+    [Fact]
+    public async Task Waiting_request_replays_until_a_newer_one_starts_and_then_it_and_wait_name_that_one()
+    {
+        var first = await PassAsync("v1");
+        (await scripts.RunAsync(Request("v1"))).Exit.ShouldBe(0);
+        (await scripts.RunAsync($"approvals wait {first}")).Exit.ShouldBe(0);
+        (await scripts.RunAsync($"approvals show {first}")).Output.ShouldMatch("Started +yes, without using up the approval\n");
+
+        var second = await PassAsync("v2");
+
+        foreach (var command in (string[])[Request("v1"), $"approvals wait {first}"])
+        {
+            var late = await scripts.RunAsync(command);
+            late.Exit.ShouldBe(14, late.Error);
+            late.Error.ShouldContain($"has started: {second}");
+        }
+
+        var revoked = await scripts.RunAsync($"approvals revoke {second} --reason Mistake");
+        revoked.Error.ShouldContain("The action had already started.");
+        revoked.Output.ShouldMatch("Started +yes, before the revocation\n");
+
+        async Task<string> PassAsync(string version)
+        {
+            var request = Start(Request(version));
+            var id = await Approver.IdInAsync(request);
+            await scripts.Ann.ApproveAsync(id);
+            (await request.EndAsync()).Exit.ShouldBe(0, request.Error);
+            return id;
+        }
+    }
+
+    [Fact]
+    public async Task Waiting_request_waits_for_a_running_command_and_exits_with_13_at_its_time_limit()
+    {
+        var (running, _) = await ApprovedAsync("ci", "mkfifo finish; echo running >&2; cat finish");
+        await running.SaysAsync("running\n");
+        var request = Start(Request("v2"));
+        await scripts.Ann.ApproveAsync(await Approver.IdInAsync(request));
+        await request.SaysAsync("Waiting for the result of request");
+
+        (await scripts.RunAsync($"{Request("v2")} --wait-for 0s")).Exit.ShouldBe(13);
+        (await scripts.RunAsync(": >finish")).Exit.ShouldBe(0);
+
+        (await request.EndAsync()).Exit.ShouldBe(0, request.Error);
+    }
+
+    private string Request(string version) =>
+        $"approvals request --title {version} --policy {policy} --concurrency production --idempotency-key {policy}-{version} --wait";
+
+    private Shell Start(string script)
+    {
+        var job = scripts.Start(script);
+        jobs.Add(job);
+        return job;
+    }
+
     private async Task<(Shell Job, string Id)> ApprovedAsync(string requester, string command)
     {
         var job = scripts.Start(

@@ -63,6 +63,8 @@ internal sealed class FakeService : HttpMessageHandler
         await Before(call);
         if (approved is not null && call == $"GET /api/approvals/{Id}")
             return new HttpResponseMessage(HttpStatusCode.OK) { Content = new StringContent(approved, Encoding.UTF8, "application/json") };
+        if (call == $"POST /api/approvals/{Id}/start" && !answers.ContainsKey(call))
+            AnswerStartLikeRead(call);
         if (!answers.TryGetValue(call, out var queue))
             throw new HttpRequestException($"Connection refused ({request.RequestUri.Authority})");
         var (status, body, type) = queue.Count > 1 ? queue.Dequeue() : queue.Peek();
@@ -76,5 +78,17 @@ internal sealed class FakeService : HttpMessageHandler
             answer.Headers.Add("Approval-Status", "approved");
         answer.Headers.RetryAfter = RetryAfter is { } delay ? new(delay) : null;
         return answer;
+    }
+
+    /// <summary>A start that has no answer of its own agrees with a read of the approval.</summary>
+    private void AnswerStartLikeRead(string call)
+    {
+        if ((approved ?? answers.GetValueOrDefault($"GET /api/approvals/{Id}")?.Peek().Body) is not { } read)
+            return;
+        var status = (string)JsonNode.Parse(read)!["effectiveStatus"]!;
+        if (status == "approved")
+            On(call, read);
+        else
+            Refuse(call, HttpStatusCode.Gone, status, "The approval is not valid.");
     }
 }
