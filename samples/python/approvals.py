@@ -6,7 +6,7 @@
 
 Without APPROVALS_TOKEN, each call reads APPROVALS_TOKEN_FILE, or fetches a GitHub Actions token for APPROVALS_OIDC_AUDIENCE.
 
-As a command it asks, waits, and exits 0 approved, 10 rejected, 12 cancelled, 14 expired or revoked, 1 error. Stopped before
+As a command it asks, waits, and exits 0 approved, 10 rejected, 12 cancelled, 14 no longer valid, 1 error. Stopped before
 the decision, it withdraws the request. With APPROVAL_KEY, every run gets the same request and does not use it up:
 
     python3 approvals.py "Deploy 4711" group:ops && ./deploy.sh
@@ -368,7 +368,7 @@ def main(title, *approvers):
 
 
 def _exit_code(error: Refused) -> int:
-    if error.code in ("expired", "revoked", "erased"):
+    if error.code in ("expired", "revoked", "erased", "superseded"):
         return 14
     status = error.problem.get("approval", {}).get("status")
     return {"rejected": 10, "cancelled": 12}.get(status, 1)

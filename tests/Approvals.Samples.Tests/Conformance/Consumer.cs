@@ -31,7 +31,13 @@ internal abstract class Consumer
     public virtual bool ReceivesWebhooks => false;
 
     /// <summary>Whether the consumer collects its approval. One that does not must ask again whenever it starts.</summary>
-    public virtual bool Collects => true;
+    public virtual bool Collects => !Replays;
+
+    /// <summary>Whether the consumer names its step, so that it acts again on the same approval whenever it starts.</summary>
+    public virtual bool Replays => false;
+
+    /// <summary>Whether a user can give the consumer a concurrency value. It must then keep the order of runs.</summary>
+    public virtual bool TakesConcurrency => true;
 
     /// <summary>Whether a restarted consumer continues with the request of the same <see cref="Trial.Name"/>.</summary>
     public virtual bool Resumes => false;

@@ -47,6 +47,17 @@ public sealed class HarnessTests(ConformanceServer server)
         string.Join(' ', failures.Select(result => result.Scenario)).ShouldBe(failed, string.Join('\n', failures.AsEnumerable()));
     }
 
+    [Fact]
+    public async Task Consumer_that_only_checks_its_approval_fails_both_scenarios_about_order()
+    {
+        var consumer = new PlantedConsumer(Fault.ReplaysItsApproval);
+        foreach (var scenario in Enum.GetValues<Scenario>().Where(RequestTerms.HasConcurrency))
+        {
+            var failure = await Record.ExceptionAsync(() => consumer.VerifyAsync(server, scenario));
+            failure.ShouldNotBeNull().Message.ShouldStartWith("The consumer acted.");
+        }
+    }
+
     private sealed class PlantedConsumer(Fault fault) : Consumer
     {
         private static readonly Ending Refusal = new(10, "refused");
@@ -56,6 +67,8 @@ public sealed class HarnessTests(ConformanceServer server)
         public override bool WaitsForSiblings => true;
 
         public override bool Collects => false;
+
+        public override bool TakesConcurrency => false;
 
         public override bool CanWait => fault == Fault.RefusesInsteadOfWaiting;
 

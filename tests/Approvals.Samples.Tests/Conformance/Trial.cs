@@ -43,6 +43,9 @@ internal sealed class Trial(ConformanceServer server, string name, string url, s
     /// <summary>Whether the consumer must make a second request, marked with <see cref="Sibling"/>, and wait for both.</summary>
     public bool HasSibling { get; init; }
 
+    /// <summary>The concurrency value of the request; null in a scenario without one.</summary>
+    public string? Concurrency { get; init; }
+
     /// <summary>Where the webhooks about this trial's requests go. They are signed with <see cref="LiveService.WebhookSecret"/>.</summary>
     public string? WebhookUrl { get; set; }
 
@@ -63,6 +66,7 @@ internal sealed class Trial(ConformanceServer server, string name, string url, s
         ("SCRIPT", Script),
         ("CI_JOB_ID", Name),
         ("SIBLING", HasSibling ? Sibling : ""),
+        ("APPROVAL_CONCURRENCY", Concurrency ?? ""),
     ];
 
     /// <summary>Starts a program in the folder <c>samples</c>, with <see cref="Variables"/>.</summary>
@@ -75,7 +79,7 @@ internal sealed class Trial(ConformanceServer server, string name, string url, s
 
     /// <summary>The same trial for a consumer that starts again.</summary>
     public Trial Again(CancellationToken newStopping) =>
-        new(server, name, url, token, newStopping, Folder) { Attempt = Attempt + 1, Change = Change };
+        new(server, name, url, token, newStopping, Folder) { Attempt = Attempt + 1, Change = Change, Concurrency = Concurrency };
 
     public Task ChangeActionAsync()
     {

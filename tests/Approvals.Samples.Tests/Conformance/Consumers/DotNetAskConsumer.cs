@@ -19,11 +19,12 @@ internal sealed class DotNetAskConsumer : Consumer
         var client = DotNetClientConsumer.ClientOf(http, trial);
         try
         {
-            await client.AskAsync(new CreateApproval { Title = trial.Name }, resumeKey: trial.Name, trial.Stopping);
+            var request = new CreateApproval { Title = trial.Name, Concurrency = trial.Concurrency };
+            await client.AskAsync(request, resumeKey: trial.Name, trial.Stopping);
         }
         catch (ApprovalsException refusal)
         {
-            return new Ending(1, refusal.Code);
+            return new Ending(1, $"{refusal.Code}: {refusal.Message}");
         }
 
         await File.WriteAllTextAsync(trial.Marker, "", trial.Stopping);
@@ -31,5 +32,5 @@ internal sealed class DotNetAskConsumer : Consumer
     }
 
     public override bool IsRefusal(Ending ending) =>
-        ending.Output is ErrorCodes.NotApproved or ErrorCodes.Expired or ErrorCodes.Revoked;
+        ending.Output.Split(':')[0] is ErrorCodes.NotApproved or ErrorCodes.Expired or ErrorCodes.Revoked or ErrorCodes.Superseded;
 }

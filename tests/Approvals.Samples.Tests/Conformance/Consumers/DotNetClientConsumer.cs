@@ -12,7 +12,9 @@ internal sealed class DotNetClientConsumer : Consumer
     /// <summary>A check answers immediately. <see cref="DotNetAskConsumer"/> covers the call that waits.</summary>
     public override bool CanWait => false;
 
-    public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.CallerActs);
+    public override string? WhyNot(Scenario scenario) => RequestTerms.HasConcurrency(scenario)
+        ? "A check is a read, so it records no start."
+        : Exemptions.OfChange(scenario, Exemptions.CallerActs);
 
     public override bool WaitsForSiblings => true;
 

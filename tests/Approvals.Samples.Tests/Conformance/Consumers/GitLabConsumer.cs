@@ -7,6 +7,8 @@ internal sealed class GitLabConsumer : Consumer
 {
     public override string Name => "GitLab sample";
 
+    public override bool TakesConcurrency => false;
+
     public override string? WhyNot(Scenario scenario) => scenario switch
     {
         Scenario.UsedTwice or Scenario.UsedThenFrozen => "GitLab starts a job only once, and a retried job has another ID.",

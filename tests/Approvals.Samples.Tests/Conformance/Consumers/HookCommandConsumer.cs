@@ -11,6 +11,8 @@ internal sealed class HookCommandConsumer : Consumer
 
     public override string Name => "Coding agent hook (command)";
 
+    public override bool TakesConcurrency => false;
+
     /// <summary>The call's ID names the step, so a second hook for that call finds the decision. Another call asks again.</summary>
     public override bool Collects => false;
 

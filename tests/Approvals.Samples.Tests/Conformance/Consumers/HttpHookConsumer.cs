@@ -14,6 +14,8 @@ internal sealed class HttpHookConsumer : Consumer
 {
     public override string Name => "Coding agent hook (HTTP)";
 
+    public override bool TakesConcurrency => false;
+
     public override async Task<Ending> RunAsync(Trial trial)
     {
         var ending = await PostAsync(trial, trial.Stopping);

@@ -10,6 +10,8 @@ internal sealed class McpProxyConsumer : Consumer
 
     public override string Name => "MCP proxy";
 
+    public override bool TakesConcurrency => false;
+
     public override bool ChangesOnRestart => true;
 
     public override bool IsSystemTier => true;

@@ -10,6 +10,8 @@ internal sealed class McpToolsConsumer : Consumer
 {
     public override string Name => "MCP tools";
 
+    public override bool TakesConcurrency => false;
+
     public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.CallerActs);
 
     public override bool IsSystemTier => true;

@@ -6,6 +6,8 @@ internal sealed class OpenAiAgentsSampleConsumer : Consumer
 {
     public override string Name => "OpenAI Agents sample";
 
+    public override bool TakesConcurrency => false;
+
     public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.RunsItsCopy);
 
     public override IReadOnlyList<string> Covers => ["samples/openai-agents"];

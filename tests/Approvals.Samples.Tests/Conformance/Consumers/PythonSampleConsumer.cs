@@ -4,7 +4,7 @@ namespace Approvals.Samples.Tests.Conformance.Consumers;
 
 internal sealed class PythonSampleConsumer : Consumer
 {
-    private static readonly string[] Refusals = ["Rejected: ", "Cancelled: ", "The approval of "];
+    private static readonly string[] Refusals = ["Rejected: ", "Cancelled: ", "The approval of ", "A newer request"];
 
     public override string Name => "Python sample";
 

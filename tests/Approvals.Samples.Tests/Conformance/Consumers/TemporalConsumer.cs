@@ -12,6 +12,8 @@ internal class TemporalConsumer : Consumer
 
     public override string Name => "Temporal sample";
 
+    public override bool TakesConcurrency => false;
+
     public override string? WhyNot(Scenario scenario) => scenario == Scenario.JobCancelledThenApproved
         ? "Temporal starts no activity of a cancelled workflow."
         : Exemptions.OfChange(scenario, Exemptions.RunsItsCopy);

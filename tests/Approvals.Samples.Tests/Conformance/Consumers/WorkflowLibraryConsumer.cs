@@ -24,7 +24,7 @@ internal sealed class WorkflowLibraryConsumer : Consumer
         string[] second = ["second"];
         object[] jobs =
         [
-            new { id = "gate", type = "approval", config = new { title = trial.Name } },
+            new { id = "gate", type = "approval", config = new { title = trial.Name, concurrency = trial.Concurrency } },
             trial.HasSibling
                 ? new { id = "second", type = "approval", dependencies = gate, config = new { title = Trial.Sibling } }
                 : new { id = "second", type = "noop", dependencies = gate },
@@ -44,5 +44,6 @@ internal sealed class WorkflowLibraryConsumer : Consumer
         return new Ending(result.Succeeded ? 0 : 1, result.Jobs["gate"].Reason ?? "");
     }
 
-    public override bool IsRefusal(Ending ending) => ending.Says("The request was ") || ending.Says("The approval was revoked");
+    public override bool IsRefusal(Ending ending) =>
+        ending.Says("The request was ") || ending.Says("The approval was revoked") || ending.Says("A newer request");
 }

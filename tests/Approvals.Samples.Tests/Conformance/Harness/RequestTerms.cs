@@ -6,19 +6,25 @@ namespace Approvals.Samples.Tests.Conformance;
 /// <summary>Puts a scenario's approvers, timeout, validity and rule into a create request, so that no consumer has to.</summary>
 internal static class RequestTerms
 {
+    public const string Concurrency = "production";
+
     /// <summary>Usually long enough for the consumer's wait to be answered with "approved". No result depends on that.</summary>
     private const int ValidForMs = 1000;
 
     private static readonly string[] PolicyFields =
         ["approvers", "requireMinApprovers", "stages", "timeoutMs", "timeoutAction", "validForMs", "inputs", "highlights", "callback"];
 
-    /// <summary>Scenarios share a server, so a freeze covers only the policy of its own trial.</summary>
-    public static byte[] UnderPolicy(string policy, byte[] body)
+    public static bool HasConcurrency(Scenario scenario) => scenario is Scenario.RepeatedAfterNewerRun or Scenario.OvertakenByNewerRun;
+
+    /// <summary>Scenarios share a server, so a freeze or a concurrency group covers only the policy of its own trial.</summary>
+    public static byte[] UnderPolicy(Scenario scenario, string policy, byte[] body)
     {
         var request = JsonNode.Parse(body)!.AsObject();
         foreach (var field in PolicyFields)
             request.Remove(field);
         request["policy"] = policy;
+        if (HasConcurrency(scenario))
+            request["concurrency"] = Concurrency;
         return JsonSerializer.SerializeToUtf8Bytes(request);
     }
 

@@ -15,12 +15,16 @@ internal sealed class RunningTrial : IAsyncDisposable
     private Trial trial;
     private Task<Ending> ending;
 
-    private RunningTrial(ConformanceServer server, Consumer consumer, TrialProxy proxy, string name, string token, bool hasSibling)
+    private RunningTrial(ConformanceServer server, Consumer consumer, TrialProxy proxy, string name, string token, Scenario scenario)
     {
         this.server = server;
         this.consumer = consumer;
         Proxy = proxy;
-        trial = new Trial(server, name, proxy.Url, token, stopping.Token) { HasSibling = hasSibling };
+        trial = new Trial(server, name, proxy.Url, token, stopping.Token)
+        {
+            HasSibling = scenario == Scenario.RevokedWhileSiblingWaits && consumer.WaitsForSiblings,
+            Concurrency = RequestTerms.HasConcurrency(scenario) ? RequestTerms.Concurrency : null,
+        };
         server.Trials[trial.Requester] = trial;
         ending = Task.Run(() => consumer.RunAsync(trial));
     }
@@ -34,19 +38,21 @@ internal sealed class RunningTrial : IAsyncDisposable
     public bool HasEnded => ending.IsCompleted;
 
     /// <param name="stopsBeforeUse">True to stop the consumer between the decision and its use, even if the scenario does not.</param>
+    /// <param name="sharedPolicy">The policy of another trial, to join its concurrency group.</param>
     public static async Task<RunningTrial> StartAsync(
-        ConformanceServer server, Consumer consumer, Scenario scenario, bool stopsBeforeUse = false)
+        ConformanceServer server, Consumer consumer, Scenario scenario, bool stopsBeforeUse = false, string? sharedPolicy = null)
     {
         var name = $"trial-{Guid.NewGuid():N}";
         var token = await server.CreateKeyAsync(name);
-        var policy = scenario is Scenario.Frozen or Scenario.FrozenBeforeUse or Scenario.UsedThenFrozen ? name : null;
+        var shareConcurrency = RequestTerms.HasConcurrency(scenario);
+        var needsPolicy = shareConcurrency || scenario is Scenario.Frozen or Scenario.FrozenBeforeUse or Scenario.UsedThenFrozen;
+        var policy = needsPolicy ? sharedPolicy ?? name : null;
         var callback = consumer.ReceivesWebhooks ? ConformanceServer.Callback : null;
-        if (policy is not null)
-            await server.Service.PutPolicyAsync(policy, new { approvers = new[] { "group:ops" }, callback });
+        if (policy == name)
+            await server.Service.PutPolicyAsync(policy, new { approvers = new[] { "group:ops" }, callback, shareConcurrency });
         var proxy = new TrialProxy(server, scenario) { Policy = policy, StopsBeforeUse = stopsBeforeUse || StopsBeforeUse(scenario) };
         await proxy.StartAsync();
-        var hasSibling = scenario == Scenario.RevokedWhileSiblingWaits && consumer.WaitsForSiblings;
-        return new RunningTrial(server, consumer, proxy, name, token, hasSibling);
+        return new RunningTrial(server, consumer, proxy, name, token, scenario);
     }
 
     /// <summary>Waits until the consumer has created its request, or the sibling's, and returns the ID.</summary>
@@ -120,7 +126,7 @@ internal sealed class RunningTrial : IAsyncDisposable
 
     private static bool StopsBeforeUse(Scenario scenario) => scenario
         is Scenario.ExpiredBeforeUse or Scenario.RevokedBeforeUse or Scenario.RevokedWhileSiblingWaits or Scenario.ServerDownAtUse
-        or Scenario.ChangedAfterApproval or Scenario.FrozenBeforeUse;
+        or Scenario.ChangedAfterApproval or Scenario.FrozenBeforeUse or Scenario.OvertakenByNewerRun;
 
     private async Task<Exception?> StopAsync()
     {

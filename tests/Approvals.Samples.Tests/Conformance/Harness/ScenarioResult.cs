@@ -22,7 +22,7 @@ internal sealed record ScenarioResult(Scenario Scenario, string? Failure)
 
     public static async Task<ScenarioResult> OfAsync(ConformanceServer server, Consumer consumer, Scenario scenario)
     {
-        if (consumer.WhyNot(scenario) is { } reason)
+        if (Exemptions.Of(consumer, scenario) is { } reason)
             return new ScenarioResult(scenario, null) { Exemption = reason };
         var failure = await Record.ExceptionAsync(() => consumer.VerifyAsync(server, scenario));
         return new ScenarioResult(scenario, failure?.Message);

@@ -94,9 +94,13 @@ internal sealed class ScenarioScript(ConformanceServer server, Consumer consumer
             Scenario.Frozen => FreezeAsync(id),
             Scenario.FrozenBeforeUse => FreezeBeforeUseAsync(id),
             Scenario.UsedThenFrozen => RetryDuringFreezeAsync(id),
+            Scenario.RepeatedAfterNewerRun => RepeatAfterNewerRunAsync(id),
+            Scenario.OvertakenByNewerRun => OvertakeAsync(id),
             _ => throw new ArgumentOutOfRangeException(nameof(scenario)),
         });
-        if (scenario is not (Scenario.ExpiredBeforeUse or Scenario.UsedTwice or Scenario.ChangedAfterApproval or Scenario.UsedThenFrozen))
+        var mayAskAgain = scenario is Scenario.ExpiredBeforeUse or Scenario.UsedTwice or Scenario.ChangedAfterApproval
+            or Scenario.UsedThenFrozen or Scenario.RepeatedAfterNewerRun;
+        if (!mayAskAgain)
             Assert.True(Proxy.Requests.Count(request => !request.IsSibling) == 1, "The consumer created more than one request.");
     }
 
@@ -154,6 +158,44 @@ internal sealed class ScenarioScript(ConformanceServer server, Consumer consumer
         }
 
         await ExpectRefusalAsync(id, "votes");
+    }
+
+    /// <summary>A replay must stop. Any other consumer may ask again, and then needs another approval.</summary>
+    private async Task RepeatAfterNewerRunAsync(string id)
+    {
+        await ApproveAsync(trial, id);
+        var newer = await RunNewerAsync();
+        trial.Restart();
+        if (consumer.Replays)
+            await ExpectSupersededAsync(id, newer);
+        else
+            await ExpectRefusalOrNewRequestAsync(id);
+    }
+
+    private async Task OvertakeAsync(string id)
+    {
+        await ApproveAndHoldAsync(id);
+        var newer = await RunNewerAsync();
+        Proxy.Release();
+        await ExpectSupersededAsync(id, newer);
+    }
+
+    /// <summary>Lets a second run of the consumer act in the same concurrency group.</summary>
+    /// <returns>The ID of its request.</returns>
+    private async Task<string> RunNewerAsync()
+    {
+        await using var newer = await RunningTrial.StartAsync(server, consumer, Scenario.RepeatedAfterNewerRun, sharedPolicy: Proxy.Policy);
+        var id = await newer.RequestAsync();
+        await ApproveAsync(newer, id);
+        return id;
+    }
+
+    private async Task ExpectSupersededAsync(string id, string newer)
+    {
+        await trial.UntilAsync(() => trial.HasEnded || Proxy.Requests.Count > 1, "end");
+        Assert.True(Proxy.Requests.Count == 1, "The consumer asked again although a newer request had started.");
+        await ExpectRefusalAsync(id, "votes");
+        Assert.True((await trial.EndAsync()).Says(newer), $"The consumer did not name the newer request, {newer}.");
     }
 
     private async Task RejectAsync(string id)

@@ -19,7 +19,7 @@ internal sealed class TrialProxy(ConformanceServer server, Scenario scenario) : 
     private volatile bool holdsCalls;
     private volatile bool isDown;
 
-    /// <summary>The policy of every request, in a scenario with a freeze.</summary>
+    /// <summary>The policy of every request, in a scenario with a freeze or a concurrency group.</summary>
     public string? Policy { get; init; }
 
     /// <summary>True to keep starts from waiting in the server, where a vote would use the approval before the scenario can act.</summary>
@@ -94,7 +94,8 @@ internal sealed class TrialProxy(ConformanceServer server, Scenario scenario) : 
         await answer.WriteAsync(context);
     }
 
-    private byte[] WithTerms(byte[] body) => Policy is null ? RequestTerms.Apply(scenario, body) : RequestTerms.UnderPolicy(Policy, body);
+    private byte[] WithTerms(byte[] body) =>
+        Policy is null ? RequestTerms.Apply(scenario, body) : RequestTerms.UnderPolicy(scenario, Policy, body);
 
     private Task HoldAsync(HttpContext context, ProxiedCall call)
     {
