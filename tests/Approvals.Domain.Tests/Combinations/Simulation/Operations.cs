@@ -47,7 +47,6 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
         new(6, next => next.Lift()),
         new(2, next => next.Exempt()),
         new(5, next => next.Start()),
-        new(1, next => next.Retry()),
         new(4, next => next.Submit()),
     ];
 
@@ -55,7 +54,7 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
     [
         new(30, next => next.Deploy()),
         new(15, next => next.Start()),
-        new(3, next => next.Retry()),
+        new(8, next => next.Retry()),
         new(10, next => next.Release()),
         new(3, next => next.ReleaseOwn()),
     ];
@@ -199,7 +198,7 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
         // Requests with the same key are one run, so deployments mostly use their own.
         if (hasDeployments && !random.OneIn(3))
             run += request.Submission.Number;
-        return Start(request, sender, run, holds: !random.OneIn(3), claims: !random.OneIn(4));
+        return Start(request, sender, run, holds: !random.OneIn(3), claims: !hasDeployments || !random.OneIn(3));
     }
 
     private static Step Start(TrackedRequest request, Principal sender, string run, bool holds, bool claims)
