@@ -57,7 +57,7 @@ public sealed class AttemptUpgradeTests
         timeline.Split("started the action").Length.ShouldBe(3);
         timeline.ShouldContain("all hashes match");
         (await PageAsync(older, "/approvals/" + created.Text("id"))).ShouldContain("Succeeded");
-        (await Ci.PostAsync(older, path + "/collect", key: "another run")).Status.ShouldBe(claim ? 409 : 200);
+        (await Ci.PostAsync(older, path + "/collect", key: "another-run")).Status.ShouldBe(claim ? 409 : 200);
     }
 
     private static async Task ExpectAsync(Task<Reply> call)
