@@ -72,7 +72,12 @@ public static class StartRules
 
         var approval = (Approval.Decided)context.Approval!;
         context.CommitBefore(approval.ValidUntil);
-        var opensAttempt = OpensAttempt(approval, command);
+        // Such a start promises nothing and has no order to record.
+        var isOnlyCheck = command is { LeavesUnclaimed: true, ReportsResult: false } && !GroupKey.MayApplyTo(approval);
+        if (isOnlyCheck)
+            return GuardResult.Done;
+
+        var opensAttempt = OpensLaterAttempt(approval, command);
         if (opensAttempt && Limits.Reached(approval.AttemptCount, Limits.Attempts, "attempts") is { } tooMany)
             return tooMany;
 
@@ -80,7 +85,8 @@ public static class StartRules
         // The action of an administration request is its change, which the administration log records.
         var hasEvents = approval.Request.Administration is null;
         var isFirstClaim = hasEvents && !command.LeavesUnclaimed && facts.CollectedBy is null;
-        if (isFirstClaim || (hasEvents && opensAttempt))
+        var isFirstStart = hasEvents && approval.StartedAt is null;
+        if (isFirstClaim || isFirstStart || opensAttempt)
         {
             var started = new ApprovalEvent.Started(command.ReportsResult) { LeavesUnclaimed = command.LeavesUnclaimed };
             context.Accept(command, command.Caller, started);
@@ -93,14 +99,9 @@ public static class StartRules
     }
 
     /// <summary>A run that has succeeded only checks its approval again, but a replay repeats the action after any result.</summary>
-    private static bool OpensAttempt(Approval.Decided approval, ApprovalCommand.Start command)
+    private static bool OpensLaterAttempt(Approval.Decided approval, ApprovalCommand.Start command)
     {
-        // Such a start promises nothing and has no order to record, so it is only a check.
-        if (command is { LeavesUnclaimed: true, ReportsResult: false } && !GroupKey.MayApplyTo(approval))
-            return false;
-        if (approval.CurrentResult is not { } result)
-            return approval.AttemptCount == 0;
-        if (!command.ReportsResult)
+        if (!command.ReportsResult || approval.CurrentResult is not { } result)
             return false;
         if (result.Outcome == ResultOutcome.Failed)
             return true;

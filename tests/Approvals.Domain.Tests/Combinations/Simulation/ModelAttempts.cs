@@ -19,7 +19,7 @@ internal sealed class ModelAttempts
         var opensAttempt = Outcomes.Count == 0 || (Current is not null && start.ReportsResult && repeatsAction);
         if (opensAttempt)
             Outcomes.Add(null);
-        if (opensAttempt || isFirstClaim)
+        if (opensAttempt || isFirstClaim || RecordedStarts == 0)
             RecordedStarts++;
     }
 

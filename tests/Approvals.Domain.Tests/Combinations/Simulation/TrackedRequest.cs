@@ -64,8 +64,7 @@ internal sealed class TrackedRequest(Guid id, Submission submission, NamedPolicy
 
     public bool IsCollected => Run is not null;
 
-    /// <summary>A replay that follows a result, and promises none, opens no attempt and is not recorded.</summary>
-    public bool IsOnlyReplayed => Attempts.RecordedStarts > 0 && !IsCollected && !Ledger.Has<ApprovalEvent.Redeemed>();
+    public bool IsOnlyReplayed => Starts.Count > 0 && !IsCollected && !Ledger.Has<ApprovalEvent.Redeemed>();
 
     public bool IsReady => IsPending && Ledger.ReadyCause is not null;
 
