@@ -23,10 +23,10 @@ internal static class RevokeCommand
             session.Print(parsed, ApprovalView.Details(approval, session.PageOf(approval.Id)));
             if (approval is { CollectedAt: not null, Execution: not null })
                 session.Terminal.Tell("The workflow had already started. The revocation stops only the jobs that had not begun.");
-            else if (approval.CollectedAt is not null)
+            else if (approval is { CollectedAt: not null, Result.Outcome: ResultOutcome.Succeeded })
                 session.Terminal.Tell("The revocation came too late: the requester had already picked up the approval.");
-            else if (approval.Attempts > 0)
-                session.Terminal.Tell("The action had already started. The revocation only prevents it from starting again.");
+            else if (approval.Attempts > 0 || approval.CollectedAt is not null)
+                session.Terminal.Tell("The action had already started. The revocation prevents only further attempts.");
             if (approval.Redeemed.Count > 0)
                 session.Terminal.Tell("Tokens that were already issued cannot be recalled. They remain valid until they expire.");
             if (approval.Decision?.Allowance is { } granting)
