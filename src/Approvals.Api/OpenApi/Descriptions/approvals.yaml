@@ -85,7 +85,7 @@ ApprovalView:
       The value that places the request in a [concurrency group](../integrate/integrations.md#deploy-in-order), such as `shop-production`.
       Null if there is none.
     supersededBy: >-
-      The ID of a newer request in the concurrency group that started while this request was pending or unused. Absent if there is none, and
+      The ID of a newer request in the concurrency group that started while this request was pending or unclaimed. Absent if there is none, and
       in lists of pending requests.
     running: The ID of the request whose run holds the concurrency group, so that `start` must wait. Absent if there is none, and in lists.
     collectedAt: >-
