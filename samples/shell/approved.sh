@@ -45,6 +45,8 @@ enclosing_ids=$(printf '%s\n' "${APPROVALS_ENCLOSING_IDS:-}" "${APPROVALS_ID:-}"
 enclosing_ids=${enclosing_ids%,}
 # "yes" from the start until the result is reported, and "maybe" while the response to a start is missing.
 owes_result=''
+# The number of this process's attempt, so that its result cannot end a later replay.
+attempt=''
 
 # Functions in parentheses run in a subshell, so that their variables cannot overwrite the environment of the command.
 
@@ -572,7 +574,7 @@ start() {
   owes_result=${has_command:+maybe}
   call_start
   case $answer in
-    200:approved:*) owes_result=$has_command ;;
+    200:approved:*) owes_result=$has_command attempt=$(body_of "$response" | member attempts) ;;
     000:* | 5*) ;;
     *) owes_result=$owed_before ;;
   esac
@@ -673,9 +675,9 @@ report_result() {
   retry_until=$(($(date +%s) + ${retry_seconds:-10}))
   trap 'retry_until=0' HUP INT TERM
   while :; do
-    response=$(post "$1" --max-time 10 "$url/$id/result" 2>/dev/null) || response='code: 000'
+    response=$(post "$1" --max-time 10 -H "Approval-Attempt: $attempt" "$url/$id/result" 2>/dev/null) || response='code: 000'
     case $(status_of "$response"):$(body_of "$response" | member code | tr -d '"') in
-      # Servers before 0.3.0 do not accept results. The result of a replay frees the group even if the approval has one.
+      # Servers before 0.3.0 do not accept results. A later replay may have taken over.
       200:* | 404: | 409:already-reported) return 0 ;;
       000:* | 30[237]:* | 408:* | 429:* | 5*) [ "$(date +%s)" -lt "$retry_until" ] || break ;;
       *) break ;;

@@ -77,7 +77,9 @@ public sealed class ApprovalsClient : IApprovalsClient
         ArgumentNullException.ThrowIfNull(action);
         var started = await singleUse.AskForRunAsync(request, resumeKey, cancellationToken).ConfigureAwait(false);
         var reporter = new WaitReporter(options, started.Id);
-        return await ApprovedAction.RunAsync(started, action, SendAsync, reporter.Warn, cancellationToken).ConfigureAwait(false);
+        if (cancellationToken.CanBeCanceled || OperatingSystem.IsBrowser())
+            return await ApprovedAction.RunAsync(started, action, SendAsync, reporter.Warn, cancellationToken).ConfigureAwait(false);
+        return await ApprovedAction.RunUntilSignalAsync(started, action, SendAsync, reporter.Warn).ConfigureAwait(false);
 
         Task SendAsync(ResultReport result, CancellationToken limit) => started.Concurrency is null
             ? ReportResultAsync(started.Id, result, limit)

@@ -176,6 +176,10 @@ public abstract record ApprovalCommand
     /// <summary>Records how the approved action ended. Only the requester may do this, once per attempt.</summary>
     public sealed record ReportResult(Caller Caller, ResultOutcome Outcome) : ApprovalCommand
     {
+        /// <summary>The number of the attempt that has ended; null for the latest one.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public int? Attempt { get; init; }
+
         public long? ExitCode { get; init; }
 
         public string? Message { get; init; }

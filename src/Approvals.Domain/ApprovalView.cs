@@ -238,6 +238,10 @@ public sealed record ApprovalView
     /// <summary>How many attempts of the action have started.</summary>
     public required int Attempts { get; init; }
 
+    /// <summary>True if <see cref="Result"/> is that of an earlier attempt. Omitted otherwise.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public bool? Retrying { get; init; }
+
     /// <summary>When an incomplete restore may have lost the use or revocation of this approval. Omitted if there was none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DateTimeOffset? RestoredAt { get; init; }
@@ -340,6 +344,7 @@ public sealed record ApprovalView
             Revoked = (approval as Approval.Decided)?.Revocation,
             CollectedAt = (approval as Approval.Decided)?.CollectedAt,
             Attempts = (approval as Approval.Decided)?.AttemptCount ?? 0,
+            Retrying = approval is Approval.Decided { Result: not null, CurrentResult: null } ? true : null,
             RestoredAt = (approval as Approval.Decided)?.RestoredAt,
             Result = (approval as Approval.Decided)?.Result,
             Redeemed = [.. ((approval as Approval.Decided)?.Redemptions ?? []).Select(redemption => redemption.Audience)],

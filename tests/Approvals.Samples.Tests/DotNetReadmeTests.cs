@@ -36,6 +36,23 @@ public sealed class DotNetReadmeTests(LiveService service)
     }
 
     [Fact]
+    public async Task Signal_cancels_the_action_of_a_program_without_a_token_and_ends_it_after_the_report()
+    {
+        var endless = Examples[0]
+            .Replace("""File.WriteAllTextAsync("deployed.txt", "4711", """, "Task.Delay(Timeout.Infinite, ", StringComparison.Ordinal)
+            .Replace("deploy-4711", "endless", StringComparison.Ordinal);
+        using var program = await DotNetProgram.CompileAsync(service, endless);
+        await using var run = Start(program);
+        var id = await VoteAsync(run, "approve");
+        await Eventually.Async(() => run.Output.Contains("Deploying", StringComparison.Ordinal));
+
+        await run.TerminateAsync();
+
+        (await run.ExitAsync()).ShouldBe(143, run.Output);
+        (await OutcomeOfAsync(id)).ShouldBe("failed");
+    }
+
+    [Fact]
     public async Task Unit_tests_pass_with_a_fake_client()
     {
         string[] names = ["Approvals.Client", "NSubstitute", "Castle.Core", "xunit.core", "xunit.assert", "xunit.abstractions"];

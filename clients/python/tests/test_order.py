@@ -20,6 +20,7 @@ from approvals import (
 )
 from approvals._enclosing import enclosing_header
 from approvals._keys import Keys
+from approvals._start import start_without_claim
 
 from .test_service import SECONDS, Service, setUpModule
 from .test_start import SINGLE_FILE
@@ -71,6 +72,19 @@ class NamedSteps(Group):
         self.assertEqual(deployed, ["v1", "v1", "v2"])
         [newer] = gate.client.history(q=self.title + " v2")
         self.assertIn(newer.id, str(refused.exception))
+
+    def test_replaced_replay_neither_reports_nor_frees_the_group(self) -> None:
+        @gate.approved(self.title, step="ship", **self.fields)
+        def deploy() -> None:
+            [running] = gate.client.history(q=self.title)
+            path = f"/api/approvals/{running.id}"
+            start_without_claim(gate.client._exchange, path, "retry", True)
+
+        deploy()
+
+        [replayed] = gate.client.history(q=self.title)
+        self.assertEqual((replayed.attempts, replayed.result), (2, None))
+        self.assert_refused(self.create(), "in-progress")
 
     def test_refused_start_names_the_newer_request_and_a_remedy(self) -> None:
         newer: List[str] = []

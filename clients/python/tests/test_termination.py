@@ -100,6 +100,22 @@ class Termination(Group):
         self.expect("cleaning up")
         self.assert_runs_until_released(-signal.SIGTERM, STOPPED)
 
+    def test_function_is_reported_after_the_processes_that_it_started(
+        self,
+    ) -> None:
+        self.terminate("""
+import subprocess
+@approved
+def deploy():
+    try:
+        subprocess.run(["sh", "-c", "sh -c 'echo running; read line'; :"])
+    finally:
+        say("stopped")
+deploy()
+""")
+        self.expect("stopped")
+        self.assert_runs_until_released(-signal.SIGTERM, STOPPED)
+
     def test_repeated_signal_does_not_interrupt_the_cleanup(self) -> None:
         self.terminate(FUNCTION)
         self.expect("cleaning up")

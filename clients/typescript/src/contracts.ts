@@ -262,6 +262,8 @@ export interface Approval {
   result?: ReportedResult | null;
   /** How many attempts have started. Servers before 0.7.0 omit it. */
   attempts?: number;
+  /** True if another attempt has started since `result`. */
+  retrying?: boolean;
   /** null: the policy offers none. */
   allowance: Allowance | null;
   workflowId: string | null;

@@ -36,6 +36,8 @@ export interface Call {
   reasonCode?: "withdrawn";
   /** The IDs of the approvals whose actions make this call. */
   enclosing?: string[];
+  /** The attempt of the action that a result belongs to. */
+  attempt?: number | undefined;
   signal?: AbortSignal | undefined;
   /** How long the answer may take. */
   limitMs?: number;
@@ -201,6 +203,7 @@ export class Exchange {
       headers["User-Agent"] = `approvals-typescript/${version}`;
       if (call.reasonCode) headers["Approval-Reason-Code"] = call.reasonCode;
       if (call.enclosing?.length) headers["Enclosing-Approvals"] = call.enclosing.join(", ");
+      if (call.attempt) headers["Approval-Attempt"] = String(call.attempt);
     }
     // Redirects are not followed, because the token would be lost on the way, and the service would call a valid one absent.
     return { url: this.url + call.path, init: { method: call.method ?? "GET", headers, body: call.body ?? null, redirect: "manual" } };

@@ -2,7 +2,7 @@ import { type ApprovalsClient, startLoop, transport } from "./client.js";
 import type { Approval, ResultReport } from "./contracts.js";
 import { enclose } from "./enclosing.js";
 import { ApprovalsError } from "./errors.js";
-import { newKey } from "./exchange.js";
+import { type Call, newKey } from "./exchange.js";
 import { isExiting, reportedAtExit } from "./exit.js";
 import { pathOf } from "./paths.js";
 
@@ -14,8 +14,7 @@ export function runAndReport<R>(client: ApprovalsClient, approval: Approval, act
   let isRunning = true;
   const failureReport = (signal: string) => {
     if (!isRunning) return undefined;
-    const body = JSON.stringify({ outcome: "failed", message: `The function was stopped by ${signal}.` });
-    return client[transport].forOtherThread({ method: "POST", path: pathOf(approval.id, "/result"), body, key: newKey() });
+    return client[transport].forOtherThread(callOf(approval, { outcome: "failed", message: `The function was stopped by ${signal}.` }));
   };
   const run = async (): Promise<Awaited<R>> => {
     try {
@@ -43,12 +42,18 @@ async function reportOutcome<R>(client: ApprovalsClient, approval: Approval, run
   }
 }
 
-async function report(client: ApprovalsClient, { id, concurrency }: Approval, result: ResultReport): Promise<void> {
-  const send = () => client.reportResult(id, result);
+function callOf({ id, attempts }: Approval, result: ResultReport): Call {
+  return { method: "POST", path: pathOf(id, "/result"), body: JSON.stringify(result), key: newKey(), attempt: attempts };
+}
+
+async function report(client: ApprovalsClient, approval: Approval, result: ResultReport): Promise<void> {
+  const { id, concurrency } = approval;
+  const call = callOf(approval, result);
+  const send = () => client[transport].repeat(call);
   try {
     await (concurrency ? client[startLoop].repeat(send, AbortSignal.timeout(patienceInGroupMs)) : send());
   } catch (failure) {
-    // A replayed step that has succeeded keeps its result. Servers before 0.3.0 store none.
+    // A later replay of the step has taken over. Servers before 0.3.0 store no result.
     const isExpected = failure instanceof ApprovalsError && (failure.code === "already-reported" || failure.status === 404);
     if (!isExpected) console.error(`The result of approval ${id} could not be reported: ${String(failure)}`);
   }

@@ -47,7 +47,7 @@ export class StartLoop {
     if (isFromOlderNode(asked)) return this.repeat(onOlderNode, signal);
     return this.repeat(async () => {
       try {
-        return await this.send(id, { claim: false, ...(reportsResult && { reportsResult }) }, undefined, signal);
+        return await this.send(id, { claim: false, ...(reportsResult && { reportsResult }) }, key, signal);
       } catch (failure) {
         if (!(failure instanceof ApprovalsError)) throw failure;
         if (lacksUnclaimedStart(failure)) return onOlderNode();
@@ -102,7 +102,7 @@ export class StartLoop {
     }
   }
 
-  private async send(id: string, options: object | undefined, key: string | undefined, signal: AbortSignal | undefined): Promise<Approval> {
+  private async send(id: string, options: object | undefined, key: string, signal: AbortSignal | undefined): Promise<Approval> {
     const call = { method: "POST", path: pathOf(id, "/start"), key, signal, ...(options && { body: JSON.stringify(options) }) } as const;
     const { status, headers, body } = await this.exchange.inTurn<Approval>(call);
     const mayStart = status === 200 && headers.get("Approval-Status") === "approved";

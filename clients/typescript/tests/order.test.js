@@ -90,6 +90,25 @@ for (const method of ["approved", "ask"]) {
   });
 }
 
+test("A replay that a later one has replaced neither reports nor frees the group", async () => {
+  const concurrency = crypto.randomUUID();
+  let id;
+  const options = { ...approves, concurrency, idempotencyKey: concurrency, onAsked: (asked) => approver.approve((id = asked.id)) };
+  let finish;
+  let retry;
+  await gate.approved("Deploy", options, () => new Promise((started) => {
+    const action = () => new Promise((resolve) => started((finish = resolve)));
+    retry = elsewhere(() => gate.approved("Deploy", options, action)());
+  }).then(() => undefined))();
+
+  const newer = await deployment(concurrency);
+  await assert.rejects(gate.start(newer, { wait: false }), { code: "in-progress" });
+  finish();
+  await retry;
+  assert.equal((await gate.client.get(id)).attempts, 2);
+  await gate.start(newer, { wait: false });
+});
+
 test("A named step holds its group, and each attempt is recorded", async () => {
   const concurrency = crypto.randomUUID();
   let id;

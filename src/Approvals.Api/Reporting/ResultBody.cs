@@ -29,7 +29,7 @@ public sealed record ResultBody(string? Outcome, long? ExitCode, string? Message
         WebAddress.Check(errors, "link", Link, CreateRequestValidator.MaxLink);
     }
 
-    public ApprovalCommand CommandOf(Caller caller) =>
+    public ApprovalCommand.ReportResult CommandOf(Caller caller) =>
         new ApprovalCommand.ReportResult(caller, Outcome == "succeeded" ? ResultOutcome.Succeeded : ResultOutcome.Failed)
         {
             ExitCode = ExitCode,

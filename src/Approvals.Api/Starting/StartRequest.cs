@@ -24,6 +24,9 @@ public sealed record StartRequest(HttpContext Context, Guid Id, ApprovalCommand.
         query.ThrowIfInvalid();
         var body = BodyReader.ParseValid<StartBody>(context, json);
         var command = CommandOf(context) with { ReportsResult = body.ReportsResult == true, LeavesUnclaimed = body.Claim == false };
+        // The approval keeps the key of a replay, so that it can tell a repeated call from another process.
+        if (command is { LeavesUnclaimed: true, ReportsResult: true } && IdempotencyKeyHeader.Read(context.Request) is { } key)
+            command = command with { Key = IdempotencyKeyHeader.Scope(key, command.Caller, RouteOfRuns, bodyHash: "") };
         return new StartRequest(context, id, command, wait);
     }
 

@@ -109,6 +109,10 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
         {
             // These refusals can omit the approval. They are permanent, so the read reports the same.
         }
+        catch (ApprovalsException other) when (other.Code == ErrorCodes.Forbidden)
+        {
+            // Only the requester can start. Anyone else only checks.
+        }
 
         return await CurrentAsync(client.EnsureApprovedAsync(id, cancellationToken));
     }

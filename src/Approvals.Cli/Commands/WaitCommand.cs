@@ -16,7 +16,10 @@ internal static class WaitCommand
             var id = await session.RequestIdAsync(parsed, parsed.GetValue(target), cancellationToken);
             var client = session.PatientClient(parsed);
             var approval = await client.GetAsync(id, cancellationToken);
-            return await new DecisionWait(session, client, parsed.GetValue(limit)).RunAsync(parsed, approval, cancellationToken);
+            // A script acts after this command, as after request --wait. A claim has already recorded the order.
+            var keepsOrder = approval is { Concurrency: not null, CollectedAt: null };
+            var wait = new DecisionWait(session, client, parsed.GetValue(limit)) { RecordsStart = keepsOrder };
+            return await wait.RunAsync(parsed, approval, cancellationToken);
         });
         return command;
     }

@@ -129,7 +129,7 @@ internal static class ApprovalView
             var cells = cellsOf(approval);
             cells.Add(Format.Line(approval.Requester));
             if (hasResults)
-                cells.Add(approval.Result is { } result ? Format.Line(OutcomeOf(result), StyleOf(result)) : Text.Empty);
+                cells.Add(ResultCellOf(approval));
             if (hasWorkloads)
                 cells.Add(approval.Workload is { } workload ? Format.Line(WorkloadText.Subject(workload)) : Text.Empty);
             table.AddRow(cells);
@@ -183,10 +183,19 @@ internal static class ApprovalView
         _ => null,
     };
 
+    private static IRenderable ResultCellOf(Approval approval) => approval switch
+    {
+        { Retrying: true } => Format.Line($"attempt {approval.Attempts} started", Style.Plain),
+        { Result: { } result } => Format.Line(OutcomeOf(result), StyleOf(result)),
+        _ => Text.Empty,
+    };
+
     private static Rows? ResultOf(Approval approval)
     {
         if (approval.Result is not { } result)
             return null;
+        if (approval.Retrying == true)
+            return new Rows(Format.Cell($"none yet for attempt {approval.Attempts}; an earlier attempt {OutcomeOf(result)}"));
         var summary = Format.Cell($"{OutcomeOf(result)}, as reported by {approval.Requester}, {Format.Time(result.At)}", StyleOf(result));
         return new Rows(new[] { summary, Format.Text(result.Message), Format.Text(result.Link) }.OfType<IRenderable>());
     }

@@ -175,6 +175,9 @@ public sealed record Approval
     /// <summary>How many attempts of the action have started; null before server 0.7.0.</summary>
     public int? Attempts { get; set; }
 
+    /// <summary>True if another attempt has started since <see cref="Result"/>; otherwise null.</summary>
+    public bool? Retrying { get; set; }
+
     /// <summary>Why each conditional stage applies or was skipped; null without conditional stages, and for an item of a list.</summary>
     public IReadOnlyList<StageRouting>? Routing { get; set; }
 

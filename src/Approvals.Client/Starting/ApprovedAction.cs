@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Approvals.Client.Contracts;
 
 namespace Approvals.Client.Starting;
@@ -49,6 +50,25 @@ internal static class ApprovedAction
             {
                 warn($"The result for approval {started.Id} could not be reported: {failure.Message}");
             }
+        }
+    }
+
+    /// <summary>For a program without a stopping token. SIGTERM or Ctrl-C cancels the action, and takes effect after its report.</summary>
+    public static async Task<T> RunUntilSignalAsync<T>(
+        Approval started,
+        Func<Approval, CancellationToken, Task<T>> action,
+        Func<ResultReport, CancellationToken, Task> send,
+        Action<string> warn)
+    {
+        using var stop = new CancellationTokenSource();
+        await using var termination = new TerminationHandler(Cancel, [PosixSignal.SIGTERM, PosixSignal.SIGINT]).ConfigureAwait(false);
+        return await RunAsync(started, action, send, warn, stop.Token).ConfigureAwait(false);
+
+        bool Cancel()
+        {
+            // The action must continue on another thread, because this one waits for it.
+            _ = stop.CancelAsync();
+            return true;
         }
     }
 

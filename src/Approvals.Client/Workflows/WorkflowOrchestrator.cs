@@ -1,3 +1,6 @@
+using System.Runtime.InteropServices;
+using Approvals.Client.Starting;
+
 namespace Approvals.Client.Workflows;
 
 /// <summary>
@@ -64,7 +67,8 @@ public sealed class WorkflowOrchestrator(WorkflowOptions? options = null)
         options.OnRunId?.Invoke(journal.RunId);
         using var activity = Telemetry.Source.StartActivity("workflow " + workflow.Id);
         using var run = new WorkflowRun(workflow, journal, handlers, options, cancellationToken);
-        await using var termination = new TerminationHandler(cancellationToken.CanBeCanceled ? null : run).ConfigureAwait(false);
+        PosixSignal[] signals = cancellationToken.CanBeCanceled ? [] : [PosixSignal.SIGTERM];
+        await using var termination = new TerminationHandler(run.TryStopCommands, signals).ConfigureAwait(false);
         return new WorkflowResult(journal.RunId, await run.ExecuteAsync().ConfigureAwait(false));
     }
 

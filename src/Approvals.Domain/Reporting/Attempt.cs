@@ -5,11 +5,12 @@ namespace Approvals.Domain.Reporting;
 /// <param name="Version">The version of the attempt's latest <see cref="ApprovalEvent.Started"/> event.</param>
 public sealed record Attempt(int Number, DateTimeOffset StartedAt, int Version, bool HasResult)
 {
-    /// <summary>The attempt to which a start belongs. Only a start that will report a result can follow an earlier result.</summary>
+    /// <summary>The attempt to which a start belongs. Only a start that will report a result can follow an earlier attempt.</summary>
     internal static Attempt After(Approval.Decided before, ApprovalEvent.Started started, RecordedEvent recorded)
     {
         var hasResult = before.CurrentResult is not null;
-        if (before.AttemptCount == 0 || (hasResult && started.ReportsResult))
+        var isLater = started.ReportsResult && (hasResult || started.LeavesUnclaimed);
+        if (before.AttemptCount == 0 || isLater)
             return new Attempt(before.AttemptCount + 1, recorded.At, recorded.Version, HasResult: false);
         return new Attempt(before.AttemptCount, before.StartedAt ?? recorded.At, recorded.Version, hasResult);
     }

@@ -11,8 +11,9 @@ internal static class ResultRules
     public static GuardResult Report(DecisionContext context, ApprovalCommand.ReportResult command)
     {
         var result = Record(context, command);
-        // An attempt that is still open has received only a late copy of an earlier attempt's report.
-        if (result.Refusal is null && context.Approval is Approval.Decided { CurrentResult: null })
+        // Neither an earlier attempt's report nor a late copy of one ends the attempt that is running.
+        var isEarlier = result.Refusal is null || IsReplaced(context.Approval, command);
+        if (isEarlier && context.Approval is Approval.Decided { CurrentResult: null })
             return result;
         if (result.Refusal?.Code is null or RefusalCode.AlreadyReported or RefusalCode.Erased)
             OrderRules.EndRun(context);
@@ -25,6 +26,7 @@ internal static class ResultRules
         ?? MustNotBeAdministration(context.Approval!)
         ?? MustBeRequester(context.Approval!, command.Caller)
         ?? Guard.MustHaveRole(command.Caller, Roles.Requester)
+        ?? MustBeLatestAttempt(context.Approval!, command)
         ?? ReportedBefore(context.Approval!, command)
         ?? MustMatchVersion(context, command)
         ?? MustAwaitResult(context.Approval!)
@@ -47,6 +49,13 @@ internal static class ResultRules
     private static GuardResult? MustBeRequester(Approval approval, Caller caller) => approval.IsRequester(caller)
         ? null
         : GuardResult.Refused(RefusalCode.Forbidden, "Only the requester can report a result.");
+
+    private static bool IsReplaced(Approval? approval, ApprovalCommand.ReportResult command) =>
+        approval is Approval.Decided decided && command.Attempt < decided.AttemptCount;
+
+    private static GuardResult? MustBeLatestAttempt(Approval approval, ApprovalCommand.ReportResult command) => IsReplaced(approval, command)
+        ? GuardResult.Refused(RefusalCode.AlreadyReported, "A later attempt has started, so only that attempt can report a result.")
+        : null;
 
     private static GuardResult? ReportedBefore(Approval approval, ApprovalCommand.ReportResult command) =>
         approval is Approval.Decided { Erased: false, CurrentResult: { } result }

@@ -89,7 +89,7 @@ public static class StartRules
         if (isFirstClaim || isFirstStart || opensAttempt)
         {
             var started = new ApprovalEvent.Started(command.ReportsResult) { LeavesUnclaimed = command.LeavesUnclaimed };
-            context.Accept(command, command.Caller, started);
+            context.Accept(IsNewProcess(approval, command) ? command : command with { Key = null }, command.Caller, started);
         }
 
         if (!command.LeavesUnclaimed)
@@ -98,16 +98,22 @@ public static class StartRules
         return GuardResult.Done;
     }
 
-    /// <summary>A run that has succeeded only checks its approval again, but a replay repeats the action after any result.</summary>
+    /// <summary>A run that has succeeded only checks its approval again, but every replay repeats the action.</summary>
     private static bool OpensLaterAttempt(Approval.Decided approval, ApprovalCommand.Start command)
     {
-        if (!command.ReportsResult || approval.CurrentResult is not { } result)
+        if (!command.ReportsResult || approval.AttemptCount == 0)
             return false;
-        if (result.Outcome == ResultOutcome.Failed)
+        if (approval.CurrentResult?.Outcome == ResultOutcome.Failed)
             return true;
-        // Released programs may replay a successful step any number of times, so the limit ends only their record.
-        return command.LeavesUnclaimed && approval.AttemptCount < Limits.Attempts;
+        // Released programs may replay a step any number of times, so the limit ends only their record.
+        if (!command.LeavesUnclaimed || approval.AttemptCount >= Limits.Attempts)
+            return false;
+        // Another process takes over from one that has died or timed out.
+        return approval.CurrentResult is not null || IsNewProcess(approval, command);
     }
+
+    private static bool IsNewProcess(Approval approval, ApprovalCommand.Start command) =>
+        command.Key is { } key && !approval.Keys.Any(seen => seen.Scope == key.Scope);
 
     /// <summary>All starts without a claim are one run, because they are the same operation. After a claim, they join that run.</summary>
     private static string RunOf(Approval approval, StartFacts facts, ApprovalCommand.Start command) =>

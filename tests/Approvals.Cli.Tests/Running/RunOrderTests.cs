@@ -174,6 +174,44 @@ public sealed class RunOrderTests(RealService service) : IClassFixture<RealServi
         (await request.EndAsync()).Exit.ShouldBe(0, request.Error);
     }
 
+    [Fact]
+    public async Task Only_the_wait_of_the_requester_records_the_order()
+    {
+        var first = await AskAsync("v1");
+        var second = await AskAsync("v2");
+        var observer = ("APPROVALS_TOKEN", Tokens.Create("root", ["operator"], []));
+        using var observing = scripts.Start($"approvals wait {second}", observer);
+        (await observing.EndAsync()).Exit.ShouldBe(0, observing.Error);
+        (await scripts.RunAsync($"approvals wait {first}")).Exit.ShouldBe(0);
+
+        (await scripts.RunAsync($"approvals wait {second}")).Exit.ShouldBe(0);
+
+        var late = await scripts.RunAsync($"approvals wait {first}");
+        late.Exit.ShouldBe(14, late.Error);
+        late.Error.ShouldContain($"has started: {second}");
+
+        async Task<string> AskAsync(string version)
+        {
+            var asked = await scripts.RunAsync($"approvals request --title {version} --policy {policy} --concurrency production -o json");
+            var id = (string)JsonNode.Parse(asked.Output)!["id"]!;
+            await scripts.Ann.ApproveAsync(id);
+            return id;
+        }
+    }
+
+    [Fact]
+    public async Task Earlier_failure_is_not_shown_as_the_result_of_a_running_attempt()
+    {
+        var id = (string)(await PostAsync("approvals", new { title = "Retried", policy }))["id"]!;
+        await scripts.Ann.ApproveAsync(id);
+        await PostAsync($"approvals/{id}/result", new { outcome = "failed" });
+        await PostAsync($"approvals/{id}/start", new { reportsResult = true });
+
+        using var show = scripts.Start($"approvals show {id}", ("APPROVALS_TOKEN", Tokens.Create("root", ["operator"], [])));
+
+        (await show.EndAsync()).Output.ShouldMatch("Result +none yet for attempt 2; an earlier attempt failed\n");
+    }
+
     private string Request(string version) =>
         $"approvals request --title {version} --policy {policy} --concurrency production --idempotency-key {policy}-{version} --wait";
 

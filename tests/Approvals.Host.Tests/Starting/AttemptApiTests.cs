@@ -24,6 +24,7 @@ public sealed class AttemptApiTests(RedeemTests.Nodes nodes) : IClassFixture<Red
         {
             (await StartAsync(id, Reporting)).Expect(200).Json.GetProperty("attempts").GetInt32().ShouldBe(attempt);
             (await StartAsync(id, Reporting)).Expect(200).Json.GetProperty("attempts").GetInt32().ShouldBe(attempt);
+            (await GetAsync(id)).Json.TryGetProperty("retrying", out _).ShouldBe(attempt > 1);
             var outcome = attempt < 4 ? "failed" : "succeeded";
             var reported = (await ReportAsync(id, outcome)).Expect(200);
             reported.Json.GetProperty("result").GetProperty("outcome").GetString().ShouldBe(outcome);
@@ -126,7 +127,7 @@ public sealed class AttemptApiTests(RedeemTests.Nodes nodes) : IClassFixture<Red
         (await StartAsync(first, ReportingReplay, "restarted")).Expect(200);
         (await StartAsync(second, Replay)).ExpectProblem(408, "in-progress");
 
-        (await StartAsync(first, null, "worker")).Expect(200).Json.GetProperty("attempts").GetInt32().ShouldBe(1);
+        (await StartAsync(first, null, "worker")).Expect(200).Json.GetProperty("attempts").GetInt32().ShouldBe(2);
 
         (await StartAsync(first, null, "another")).ExpectProblem(409, "already-collected");
         (await StartAsync(first, Replay)).Expect(200);
@@ -145,6 +146,22 @@ public sealed class AttemptApiTests(RedeemTests.Nodes nodes) : IClassFixture<Red
         (await StartAsync(id, ReportingReplay)).Expect(200);
 
         (await ReportAsync(id, "failed")).Expect(200).Json.GetProperty("attempts").GetInt32().ShouldBe(2);
+    }
+
+    [Fact]
+    public async Task Replay_by_another_process_takes_over_the_group_and_the_result()
+    {
+        var (id, next) = (await ApprovedAsync(), await ApprovedAsync());
+        (await StartAsync(id, ReportingReplay, "timed-out")).Expect(200);
+        (await StartAsync(id, ReportingReplay, "retry")).Expect(200).Json.GetProperty("attempts").GetInt32().ShouldBe(2);
+        (await StartAsync(id, ReportingReplay, "retry")).Expect(200).Json.GetProperty("attempts").GetInt32().ShouldBe(2);
+
+        (await ReportAsync(id, "failed", ("Approval-Attempt", "1"))).ExpectProblem(409, "already-reported");
+
+        (await StartAsync(next, Replay)).ExpectProblem(408, "in-progress");
+        (await ReportAsync(id, "succeeded", ("Approval-Attempt", "two"))).ExpectProblem(400, "invalid-request");
+        (await ReportAsync(id, "succeeded", ("Approval-Attempt", "2"))).Expect(200);
+        (await StartAsync(next, Replay)).Expect(200);
     }
 
     [Fact]

@@ -7,6 +7,7 @@ from typing import Awaitable, Callable, Iterator, Optional, TypeVar
 from ._async_client import AsyncApprovalsClient
 from ._client import ApprovalsClient
 from ._contracts import Approval
+from ._descendants import wait_for_exit
 from ._enclosing import enclosed_by
 from ._results import describe_failure, report, report_return
 from ._signals import (
@@ -68,6 +69,7 @@ def _running(action: Stoppable, approval: Approval) -> Iterator[None]:
             yield
     finally:
         action.is_running = False
+        wait_for_exit(action.processes)
 
 
 async def _report_async(

@@ -40,6 +40,8 @@ class Call(NamedTuple):
     sent: Optional[threading.Event] = None
     reason_code: Optional[str] = None
     enclosing: Optional[str] = None
+    # The attempt of the action that a result belongs to.
+    attempt: Optional[int] = None
 
     @staticmethod
     def get(path: str, **query: Any) -> "Call":
@@ -179,6 +181,8 @@ class Exchange:
             headers["Approval-Reason-Code"] = call.reason_code
         if call.enclosing is not None:
             headers["Enclosing-Approvals"] = call.enclosing
+        if call.attempt is not None:
+            headers["Approval-Attempt"] = str(call.attempt)
         if call.body is not None:
             headers["Content-Type"] = "application/json"
         try:

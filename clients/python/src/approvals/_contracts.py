@@ -303,6 +303,8 @@ class Approval(JsonObject):
     """The latest result; None until the requester calls `report_result`."""
     attempts: Optional[int]
     """How many attempts have started; None before server 0.7.0."""
+    retrying: Optional[bool]
+    """True if another attempt has started since `result`."""
     redeemed: List[str]
     allowance: Optional[Allowance]
     approvers: List[str]

@@ -55,7 +55,10 @@ class GateStart:
             return self._start_on_older_server()
         try:
             return start_without_claim(
-                self._client._exchange, self._path, self._reports_result
+                self._client._exchange,
+                self._path,
+                self._run_key,
+                self._reports_result,
             )
         except ApprovalsException as failure:
             if not refuses_claim_option(failure):

@@ -5,8 +5,8 @@ import logging
 import time
 from typing import Optional
 
-from ._calls import Backoff
-from ._client import ApprovalsClient
+from ._calls import Backoff, Call
+from ._client import ApprovalsClient, _path
 from ._contracts import Approval, ResultOutcome
 from ._errors import ApprovalsException, ErrorCodes
 from ._notices import report_outage
@@ -69,7 +69,7 @@ def report(
     try:
         _send(client, approval, outcome, message)
     except ApprovalsException as failure:
-        # A replayed step has its result. Servers before 0.3.0 store none.
+        # A later replay has taken over. Servers before 0.3.0 store no result.
         is_reported = failure.code == ErrorCodes.ALREADY_REPORTED
         if not is_reported and failure.status != 404:
             _log.warning("The result could not be reported: %s", failure)
@@ -84,9 +84,12 @@ def _send(
     patience = 0 if approval.concurrency is None else _PATIENCE_IN_GROUP
     deadline = time.monotonic() + patience
     backoff = Backoff(1, 10)
+    body = {"outcome": outcome, **({"message": message} if message else {})}
+    call = Call.post(_path(approval.id, "result"), body)
+    call = call._replace(attempt=approval.attempts)
     while True:
         try:
-            client.report_result(approval.id, outcome, message=message)
+            client._approval(call)
             return
         except ApprovalsException as failure:
             if not failure.may_pass or time.monotonic() >= deadline:

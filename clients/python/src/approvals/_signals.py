@@ -11,6 +11,8 @@ import threading
 import time
 from typing import Any, Callable, Iterator, List, NoReturn, Optional, TypeVar
 
+from ._descendants import Process, descendants_since, ticks_now
+
 T = TypeVar("T")
 
 # Windows has no SIGHUP.
@@ -37,6 +39,9 @@ class Stoppable:
     def __init__(self, cancel: Optional[Callable[[], object]] = None) -> None:
         """Without `cancel`, SystemExit is raised in the action."""
         self.cancel = cancel
+        self.started_at = ticks_now()
+        # The processes that the action had running when the signal arrived.
+        self.processes: List[Process] = []
 
 
 class _Exit:
@@ -161,6 +166,8 @@ def _stop_actions(number: int) -> None:
     _exit = _Exit(number)
     _mark_stopped(number)
     for action in _actions:
+        # Stopping a child leaves its own children running, without a parent.
+        action.processes = descendants_since(action.started_at)
         if action.cancel is not None:
             action.cancel()
     blocking = [action for action in _actions if action.cancel is None]

@@ -35,13 +35,13 @@ def start_now(
 
 
 def start_without_claim(
-    exchange: Exchange, path: str, reports_result: bool
+    exchange: Exchange, path: str, key: str, reports_result: bool
 ) -> Approval:
     """Like `start_now`, but any process can repeat it or use the approval."""
     body: Dict[str, Any] = {"claim": False}
     if reports_result:
         body["reportsResult"] = True
-    return _send(exchange, Call.post(path + "/start", body))
+    return _send(exchange, Call.post(path + "/start", body, key))
 
 
 def _send(exchange: Exchange, call: Call) -> Approval:

@@ -92,6 +92,7 @@ ApprovalView:
       The time at which the requester used up the approval with `start` or `collect`. Null until then, and if the request is not approved.
       For an administration request, the time at which the change was applied.
     attempts: How many attempts of the action have started, with or without a claim.
+    retrying: True if another attempt has started since `result`. Absent otherwise.
     result: The requester's latest report of whether the action succeeded. Null until the requester reports a result.
     redeemed: The audiences for which the requester has exchanged the approval for a token.
     allowance: >-

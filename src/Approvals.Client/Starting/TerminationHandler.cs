@@ -1,9 +1,9 @@
 using System.Runtime.InteropServices;
 
-namespace Approvals.Client.Workflows;
+namespace Approvals.Client.Starting;
 
 /// <summary>
-/// Stops a run's commands before SIGTERM terminates the process, for a program that has no way to cancel the run itself. The signal then
+/// Stops approved work before a signal terminates the process, for a program that has no way to cancel the work itself. The signal then
 /// has its usual effect.
 /// </summary>
 internal sealed class TerminationHandler : IAsyncDisposable
@@ -14,13 +14,13 @@ internal sealed class TerminationHandler : IAsyncDisposable
     private static readonly TimeSpan ExitDelay = TimeSpan.FromSeconds(2);
 
     private readonly object gate = new();
-    private readonly PosixSignalRegistration? registration;
+    private readonly PosixSignalRegistration[] registrations;
     private bool hasEnded;
     private bool isTerminating;
 
-    /// <param name="run">Null to handle no signal.</param>
-    public TerminationHandler(WorkflowRun? run) =>
-        registration = run is null ? null : PosixSignalRegistration.Create(PosixSignal.SIGTERM, _ => Stop(run));
+    /// <param name="tryStop">Asks the work to stop, and returns false if nothing is running.</param>
+    public TerminationHandler(Func<bool> tryStop, IEnumerable<PosixSignal> signals) =>
+        registrations = [.. signals.Select(signal => PosixSignalRegistration.Create(signal, _ => Stop(tryStop)))];
 
     public async ValueTask DisposeAsync()
     {
@@ -32,15 +32,16 @@ internal sealed class TerminationHandler : IAsyncDisposable
 
         if (isTerminating)
             await Task.Delay(ExitDelay, CancellationToken.None).ConfigureAwait(false);
-        registration?.Dispose();
+        foreach (var registration in registrations)
+            registration.Dispose();
     }
 
     /// <summary>The runtime calls this on a dedicated thread, and terminates the process when it returns.</summary>
-    private void Stop(WorkflowRun run)
+    private void Stop(Func<bool> tryStop)
     {
         lock (gate)
         {
-            if (hasEnded || !run.TryStopCommands())
+            if (hasEnded || !tryStop())
                 return;
             isTerminating = true;
             Monitor.Wait(gate, LongestStop);
