@@ -19,7 +19,7 @@ public sealed class RunOrderTests(RealService service) : IClassFixture<RealServi
     private readonly HttpClient root = new()
     {
         BaseAddress = new Uri(service.Url + "/api/"),
-        DefaultRequestHeaders = { Authorization = new("Bearer", Tokens.Create("root", ["operator"], [])) },
+        DefaultRequestHeaders = { Authorization = new("Bearer", Tokens.Create("root", ["operator", "requester"], [])) },
     };
 
     private string[] Deployed => File.ReadAllLines(scripts.Folder.PathOf("deployed.log"));
