@@ -20,12 +20,12 @@ public sealed class AttemptUpgradeTests
     public async Task New_node_records_attempts_that_the_previous_release_can_read()
     {
         await using var cluster = await TestCluster.StartReleasedAsync(2, ReleasedServer.Of("0.6.0"));
-        var oldestCompatible = await OldestCompatibleAsync(cluster);
         var upgraded = cluster.Nodes[1].Host;
         (await upgraded.StopAsync()).ShouldBe(0, upgraded.Output);
         upgraded.Assembly = HostProcess.CurrentAssembly;
         await upgraded.StartAsync();
         await cluster.MendAsync();
+        var oldestCompatible = await OldestCompatibleAsync(cluster);
         var (older, newer) = (cluster.Nodes[0].Host.Client, upgraded.Client);
 
         for (var number = 0; number < Requests; number++)
