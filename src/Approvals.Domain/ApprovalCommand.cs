@@ -6,6 +6,7 @@ using Approvals.Domain.PersonalData;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Reporting;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Voting;
 
 namespace Approvals.Domain;
 
@@ -61,6 +62,10 @@ public abstract record ApprovalCommand
 
         /// <summary>What the voter allows for later requests like this one; null: nothing.</summary>
         public AllowanceGrant? Allowance { get; init; }
+
+        /// <summary>Null unless a rejection asks for changes.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public RequestedChanges? Changes { get; init; }
     }
 
     /// <summary>Takes the caller's vote back while its stage is open.</summary>

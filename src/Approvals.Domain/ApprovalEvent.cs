@@ -177,6 +177,14 @@ public abstract record ApprovalEvent
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public ReasonCode? ReasonCode { get; init; }
 
+        /// <summary>It is not stored as a <see cref="ReasonCode"/>, because version 0.6.0 cannot read an unknown code.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool ChangesRequested { get; init; }
+
+        /// <inheritdoc cref="Decision.Suggestion"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public RawJson? Suggestion { get; init; }
+
         /// <inheritdoc cref="Decision.Inputs"/>
         public RawJson? Inputs { get; init; }
 

@@ -1,6 +1,7 @@
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Starting;
+using Approvals.Domain.Voting;
 
 namespace Approvals.Domain;
 
@@ -35,6 +36,10 @@ public sealed class AvailableActions
 
     /// <summary>Voting to reject.</summary>
     public AvailableAction Reject => field ??= Try(new ApprovalCommand.CastVote(caller, Verdict.Reject) { Reason = "-" });
+
+    /// <summary>Voting to reject, with feedback for a new request. It is available only if the vote ends the request.</summary>
+    public AvailableAction RequestChanges =>
+        field ??= Try(new ApprovalCommand.CastVote(caller, Verdict.Reject) { Reason = "-", Changes = new RequestedChanges() });
 
     /// <summary>Retracting the caller's own vote.</summary>
     public AvailableAction Retract => field ??= Try(new ApprovalCommand.RetractVote(caller));

@@ -14,6 +14,10 @@ public sealed record Decision(Outcome Outcome, Cause Cause, IReadOnlyList<Princi
     /// <summary>The reason for programs; null if no code applies, or if a version before 0.6.0 made the decision.</summary>
     public ReasonCode? ReasonCode { get; init; }
 
+    /// <summary>The values that a request for changes suggests, by JSON Pointer into the context; null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RawJson? Suggestion { get; init; }
+
     /// <summary>The input values that were approved, or those of the last rejecting vote; null if there are none.</summary>
     public RawJson? Inputs { get; init; }
 
@@ -26,6 +30,9 @@ public sealed record Decision(Outcome Outcome, Cause Cause, IReadOnlyList<Princi
     /// <summary>The approval whose allowance covers this one; null if none does.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Guid? Allowance { get; init; }
+
+    /// <summary>True for a rejection that asks for a changed request. Its last rejecting vote has the feedback and its author.</summary>
+    public bool RequestsChanges() => ReasonCode == Domain.ReasonCode.ChangesRequested;
 
     /// <summary>True if votes completed the last stage after an earlier stage had passed by silence.</summary>
     public bool FollowsSilence() => Cause == Cause.Timeout && By.Count > 0;

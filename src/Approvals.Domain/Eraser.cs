@@ -58,7 +58,7 @@ public static class Eraser
                 Erased = true,
                 Revocation = decided.Revocation is { } revocation ? revocation with { Reason = null } : null,
                 Result = decided.Result is { } result ? result with { Message = null, Link = null } : null,
-                Decision = decided.Decision with { Reason = null, Inputs = null },
+                Decision = decided.Decision with { Reason = null, Inputs = null, Suggestion = null },
                 // Whoever guesses the values of the context could prove them with this hash, because it has no salt.
                 Allowance = decided.Allowance is { } allowance ? allowance with { Call = null } : null,
             };

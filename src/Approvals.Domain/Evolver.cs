@@ -218,7 +218,8 @@ public static class Evolver
         Decision = new Decision(decided.Outcome, decided.Cause, decided.By)
         {
             Reason = decided.Reason,
-            ReasonCode = decided.ReasonCode,
+            ReasonCode = decided.ChangesRequested ? ReasonCode.ChangesRequested : decided.ReasonCode,
+            Suggestion = decided.Suggestion,
             Inputs = decided.Inputs,
             At = recorded.At,
             SupersededBy = decided.SupersededBy,

@@ -12,4 +12,8 @@ public enum ReasonCode
     /// <summary>The program that waited for the decision withdrew its own request.</summary>
     [JsonStringEnumMemberName("withdrawn")]
     Withdrawn,
+
+    /// <summary>The approver rejected the request, and asked for a changed one.</summary>
+    [JsonStringEnumMemberName("changes-requested")]
+    ChangesRequested,
 }

@@ -89,4 +89,7 @@ public enum RefusalCode
 
     /// <summary>Another run holds the concurrency group.</summary>
     InProgress,
+
+    /// <summary>Changes were requested with a vote that would not end the request.</summary>
+    NotFinal,
 }

@@ -12,6 +12,13 @@ public sealed record StoredDecision(Outcome Outcome, Cause Cause, IReadOnlyList<
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ReasonCode? ReasonCode { get; init; }
 
+    /// <inheritdoc cref="ApprovalEvent.Decided.ChangesRequested"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool ChangesRequested { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RawJson? Suggestion { get; init; }
+
     public RawJson? Inputs { get; init; }
 
     public required DateTimeOffset At { get; init; }
@@ -25,7 +32,9 @@ public sealed record StoredDecision(Outcome Outcome, Cause Cause, IReadOnlyList<
     public static StoredDecision Of(Decision decision) => new(decision.Outcome, decision.Cause, decision.By)
     {
         Reason = decision.Reason,
-        ReasonCode = decision.ReasonCode,
+        ReasonCode = decision.RequestsChanges() ? null : decision.ReasonCode,
+        ChangesRequested = decision.RequestsChanges(),
+        Suggestion = decision.Suggestion,
         Inputs = decision.Inputs,
         At = decision.At,
         SupersededBy = decision.SupersededBy,
@@ -35,7 +44,8 @@ public sealed record StoredDecision(Outcome Outcome, Cause Cause, IReadOnlyList<
     public Decision Restore() => new(Outcome, Cause, By)
     {
         Reason = Reason,
-        ReasonCode = ReasonCode,
+        ReasonCode = ChangesRequested ? Domain.ReasonCode.ChangesRequested : ReasonCode,
+        Suggestion = Suggestion,
         Inputs = Inputs,
         At = At,
         SupersededBy = SupersededBy,

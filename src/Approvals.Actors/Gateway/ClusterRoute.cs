@@ -88,14 +88,12 @@ internal sealed class ClusterRoute : IDisposable
 
     public void Dispose() => meter.Dispose();
 
-    /// <summary>An entity of the previous release would record no further attempt, and would claim the approval at every start.</summary>
+    /// <summary>Decides on this node what an entity of the previous release would misread.</summary>
     private async ValueTask<bool> MayBeMisreadByShardAsync(ApprovalCommand command)
     {
-        var concernsAttempt = command
-            is ApprovalCommand.Start { ReportsResult: true } or ApprovalCommand.Start { LeavesUnclaimed: true } or ApprovalCommand.ReportResult;
-        if (!concernsAttempt || !services.Members.HasSeveral || services.Older is not { } older)
+        if (RequiredSchema.FeatureOfEntity(command) is not { } feature || !services.Members.HasSeveral || services.Older is not { } older)
             return false;
-        return await older.IsOneRunningAsync(NewFeature.Attempts, CancellationToken.None);
+        return await older.IsOneRunningAsync(feature, CancellationToken.None);
     }
 
     private async Task<object> AskShardAsync(ExecuteCommand execute)

@@ -28,7 +28,8 @@ internal static class VotingEndpoints
     {
         approvals.MapPost("/{id}/approve", Approve).WithName("Approve").WithSummary("Votes to approve a request.").ProducesProblem(Refusals)
             .ProducesProblem(ErrorKind.SignInRequired);
-        approvals.MapPost("/{id}/reject", Reject).WithName("Reject").WithSummary("Votes to reject a request. A reason is required.").ProducesProblem(Refusals);
+        approvals.MapPost("/{id}/reject", Reject).WithName("Reject").WithSummary("Votes to reject a request, or requests changes to it.")
+            .ProducesProblem(Refusals).ProducesProblem(ErrorKind.NotFinal);
         approvals.MapDelete("/{id}/vote", Retract).WithName("RetractVote").WithSummary("Retracts your vote while its stage is still open.")
             .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.NotAnApprover, ErrorKind.StageNotOpen, ErrorKind.TooMany);
         approvals.MapGet("/{id}/vote-warning", WarningAsync).WithName("VoteWarning")

@@ -11,4 +11,7 @@ public enum NewFeature
 
     /// <summary>Later attempts and starts without a claim. Older versions read their events, but their entities never write them.</summary>
     Attempts,
+
+    /// <summary>Requests for changes. Older versions read them as rejections, and their entities would drop the suggestion.</summary>
+    ChangeRequests,
 }

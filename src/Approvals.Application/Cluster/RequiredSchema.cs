@@ -13,4 +13,14 @@ public static class RequiredSchema
         ApprovalCommand.ReleaseRun own when own.Running == id => (new(NewFeature.OwnRelease, PreventsRollback: false), own.Caller),
         _ => null,
     };
+
+    /// <summary>For a command whose events the previous release can read, although its entities would not write them.</summary>
+    /// <returns>Null if an entity of any running version can decide the command.</returns>
+    public static NewFeature? FeatureOfEntity(ApprovalCommand command) => command switch
+    {
+        ApprovalCommand.Start { ReportsResult: true } or ApprovalCommand.Start { LeavesUnclaimed: true } => NewFeature.Attempts,
+        ApprovalCommand.ReportResult => NewFeature.Attempts,
+        ApprovalCommand.CastVote { Changes: not null } => NewFeature.ChangeRequests,
+        _ => null,
+    };
 }

@@ -27,6 +27,9 @@ public sealed class ApprovalCommandService(
     public async Task<CommandResult> SendAsync(Guid id, ApprovalCommand command, CancellationToken cancellationToken)
     {
         command = await resolver.ResolveAsync(command, cancellationToken);
+        (command, var invalid) = await ChangeSuggestions.PrepareAsync(id, command, reader, cancellationToken);
+        if (invalid is not null)
+            return new CommandResult(null, invalid, Changed: false);
         if (await schema.CheckAsync(id, command, cancellationToken) is { } refused)
             return refused;
 

@@ -102,6 +102,8 @@ public static class ChainVerifier
         // The conditions of an automatic approval are in no view, but receipts sign them.
         if (PolicyView.Of(approval.Request).Hash() != PolicyView.Of(given.Request).Hash())
             different.Add("policy");
+        if (SuggestionOf(approval) is { } suggestion && suggestion != SuggestionOf(given))
+            different.Add("suggestion");
         if (!(approval.Request.Form ?? []).SequenceEqual(given.Request.Form ?? []))
             different.Add("form");
         if (different.Count == 0 && ReadinessOf(approval) != ReadinessOf(given))
@@ -114,7 +116,7 @@ public static class ChainVerifier
 
     /// <summary>
     /// No event records a restore, the current freezes, the group, or a start beside version 0.5.0. That version also drops the reason
-    /// codes when it changes a request, and version 0.6.0 drops the latest attempt.
+    /// codes when it changes a request, and version 0.6.0 drops the latest attempt and a suggestion.
     /// </summary>
     private static Approval WithoutUnrecordedFacts(Approval approval)
     {
@@ -127,10 +129,12 @@ public static class ChainVerifier
             CollectedAt = null,
             LatestAttempt = null,
             RestoredAt = null,
-            Decision = decided.Decision with { ReasonCode = null },
+            Decision = decided.Decision with { ReasonCode = null, Suggestion = null },
             Revocation = decided.Revocation is { } revocation ? revocation with { ReasonCode = null } : null,
         };
     }
+
+    private static string? SuggestionOf(Approval approval) => (approval as Approval.Decided)?.Decision.Suggestion?.Text;
 
     /// <summary>No view has the grounds on which a ready request will be approved.</summary>
     private static string? ReadinessOf(Approval approval) =>

@@ -20,7 +20,7 @@ public static class JsonPointer
     }
 
     /// <summary>The unescaped member names and list indexes of a pointer.</summary>
-    internal static IEnumerable<string> Names(string pointer) => pointer.Split('/').Skip(1)
+    public static IEnumerable<string> Names(string pointer) => pointer.Split('/').Skip(1)
         .Select(token => token.Replace("~1", "/", StringComparison.Ordinal).Replace("~0", "~", StringComparison.Ordinal));
 
     internal static JsonElement? Step(JsonElement here, string name) => here.ValueKind switch

@@ -13,6 +13,7 @@ namespace Approvals.Domain.Voting;
 internal static class VoteRules
 {
     private const int MostNamed = 4;
+    private const string NotFinal = "Your rejection would not end this request, so you cannot request changes. Reject it or add a comment.";
 
     public static GuardResult Cast(DecisionContext context, ApprovalCommand.CastVote command)
     {
@@ -23,7 +24,7 @@ internal static class VoteRules
             ?? InputRules.MustBeValid(context.Approval!, command)
             ?? InputRules.MustKeepDefaultsToAllow(context.Approval!, command)
             ?? SignInRule.MustBeRecent(context, command)
-            ?? RecordVote(context, command, UsablePartOf(right, context.Approval!, command)!);
+            ?? Record(context, command, UsablePartOf(right, context.Approval!, command)!);
     }
 
     /// <summary>True if the caller could approve the open stage now, given a valid comment, inputs and sign-in.</summary>
@@ -107,10 +108,16 @@ internal static class VoteRules
     private static GuardResult? EntitledOrVoted(DecisionContext context, Caller caller) =>
         context.Approval!.HasRetracted(caller) ? null : Entitled(context, caller, VotingRight.Of(context.Approval!, caller));
 
-    private static GuardResult? VotedTheSameBefore(DecisionContext context, ApprovalCommand.CastVote command) =>
-        context.Approval!.OwnVoteOf(command.Caller)?.Verdict == command.Verdict
-            ? InputRules.MustAgree(context.Approval!, command) ?? GuardResult.Done
-            : null;
+    private static GuardResult? VotedTheSameBefore(DecisionContext context, ApprovalCommand.CastVote command)
+    {
+        var approval = context.Approval!;
+        if (approval.OwnVoteOf(command.Caller)?.Verdict != command.Verdict)
+            return null;
+        // A plain rejection does not become a request for changes by being repeated as one.
+        if (command.Changes is not null && (approval as Approval.Decided)?.Decision.RequestsChanges() != true)
+            return null;
+        return InputRules.MustAgree(approval, command) ?? GuardResult.Done;
+    }
 
     private static GuardResult? NotVotedYet(DecisionContext context, Caller caller) => context.Approval!.VoteOf(caller) is not { } vote
         ? null
@@ -144,6 +151,28 @@ internal static class VoteRules
         context.Approval!.Request.RequireComment && !HiddenCharacters.HasVisible(command.Comment) && !HiddenCharacters.HasVisible(command.Reason)
             ? GuardResult.Refused(RefusalCode.CommentRequired, "This request requires a comment with every vote.")
             : null;
+
+    private static GuardResult Record(DecisionContext context, ApprovalCommand.CastVote command, VotingRight right) =>
+        command is { Verdict: Verdict.Reject, Changes: { } changes }
+            ? RecordChangeRequest(context, command, right, changes)
+            : RecordVote(context, command, right);
+
+    /// <summary>Tries the rejection first, because the requester learns of the changes only if the request ends.</summary>
+    private static GuardResult RecordChangeRequest(
+        DecisionContext context, ApprovalCommand.CastVote command, VotingRight right, RequestedChanges changes)
+    {
+        var trial = new DecisionContext(context.Id, context.Approval, context.Now, Guid.Empty) { Freezes = context.Freezes };
+        RecordVote(trial, command, right);
+        var events = trial.Conclude(null).Events.Select(recorded => recorded.Event).ToList();
+        if (events is not [var vote, .. var consequences, ApprovalEvent.Decided { Outcome: Outcome.Rejected } rejection])
+            return GuardResult.Refused(RefusalCode.NotFinal, NotFinal);
+
+        context.Accept(command, command.Caller, vote);
+        consequences.ForEach(consequence => context.Raise(consequence));
+        var reason = changes.DecisionReason ?? command.Reason;
+        context.Raise(rejection with { Reason = reason, ChangesRequested = true, Suggestion = changes.Suggestion });
+        return GuardResult.Done;
+    }
 
     /// <summary>
     /// A vote counts with all delegated voting rights that count in the open stage, and each delegator can revoke, unless the vote or a closed stage needs the right.

@@ -22,6 +22,7 @@ public sealed record ErrorKind(string Code, int Status, string Title)
     public static readonly ErrorKind NotDecided = new("not-decided", 409, "The request is still pending");
     public static readonly ErrorKind NotVerified = new("not-verified", 409, "The approval does not match its audit log");
     public static readonly ErrorKind AlreadyVoted = new("already-voted", 409, "You have already voted");
+    public static readonly ErrorKind NotFinal = new("not-final", 409, "The vote would not end the request");
     public static readonly ErrorKind TooMany = new("too-many", 409, "A limit for this approval has been reached");
     public static readonly ErrorKind StageNotOpen = new("stage-not-open", 409, "The stage is not open");
     public static readonly ErrorKind DelegationRefused = new("delegation-refused", 409, "The delegation is not allowed");
@@ -55,7 +56,7 @@ public sealed record ErrorKind(string Code, int Status, string Title)
         InvalidRequest, Unauthenticated, Forbidden, NotAnApprover, SelfApproval, PolicyViolation, NotFound, MethodNotAllowed, AlreadyDecided, AlreadyCollected, NotDecided, NotVerified,
         Frozen, StartAwaitsDecision, StartAwaitsLift, StartAwaitsRun, StartRevoked, Superseded,
         AlreadyVoted, TooMany, StageNotOpen, DelegationRefused, InFlight, NotApproved, AlreadyRedeemed, ContextMismatch, NameTaken, ExpiredByKey, Revoked, Expired, Erased, VersionMismatch, TooLarge, UnsupportedMediaType, IdempotencyKeyReused, CommentRequired,
-        InvalidInputs, InputsConflict, AlreadyReported, ChangeRefused, ApprovalRequired, SignInRequired, EmailFailed, RateLimited,
+        InvalidInputs, InputsConflict, NotFinal, AlreadyReported, ChangeRefused, ApprovalRequired, SignInRequired, EmailFailed, RateLimited,
         Internal, Unavailable,
     ];
 

@@ -118,6 +118,7 @@ public static class Problems
         RefusalCode.NotDecided => ErrorKind.NotDecided,
         RefusalCode.TooMany => ErrorKind.TooMany,
         RefusalCode.AlreadyVoted => ErrorKind.AlreadyVoted,
+        RefusalCode.NotFinal => ErrorKind.NotFinal,
         RefusalCode.StageNotOpen => ErrorKind.StageNotOpen,
         RefusalCode.DelegationRefused => ErrorKind.DelegationRefused,
         RefusalCode.CommentRequired => ErrorKind.CommentRequired,

@@ -34,6 +34,7 @@ public sealed class ApiReferenceTests
         [ErrorKind.Superseded] = "Do not act. To go back to an older version, create a new request.",
         [ErrorKind.Frozen] = "Wait for the decision again. `approval.hold` describes the freeze.",
         [ErrorKind.NotVerified] = "Contact an operator. The request was modified in the database.",
+        [ErrorKind.NotFinal] = "Reject without `changesRequested`, or add a comment.",
         [ErrorKind.AlreadyVoted] = "Retract your vote first.",
         [ErrorKind.TooMany] = "See the [limits per request](#activity-per-request).",
         [ErrorKind.StageNotOpen] = "Vote after your stage opens.",

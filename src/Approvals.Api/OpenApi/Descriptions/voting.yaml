@@ -18,6 +18,8 @@ RejectBody:
     reason: An explanation for the requester, up to 4,000 characters. The reason also satisfies `requireComment`.
     comment: &comment A comment to record with the vote, up to 4,000 characters.
     inputs: Your values for the request's inputs, by name. A rejection can omit required inputs.
+    changesRequested: Whether the requester should change the request and ask again. Returns 409 unless your vote ends the request.
+    suggestion: Up to 20 new values, by JSON Pointer into the context. Requires `changesRequested`.
     revision: *revision
 
 RevisionBody:
