@@ -4,7 +4,7 @@ using Approvals.Testing;
 
 namespace Approvals.Cluster.Tests;
 
-/// <summary>Records attempts and starts without a claim while a node of version 0.6.0 hosts some of the shards.</summary>
+/// <summary>Records attempts, replays and requests for changes while a node of version 0.6.0 hosts some of the shards.</summary>
 [Collection("Under load")]
 [Trait("Tier", "Soak")]
 public sealed class AttemptUpgradeTests
@@ -17,7 +17,7 @@ public sealed class AttemptUpgradeTests
     private static readonly object Failure = new { outcome = "failed" };
 
     [Fact]
-    public async Task New_node_records_attempts_that_the_previous_release_can_read()
+    public async Task New_node_records_attempts_and_requested_changes_that_the_previous_release_can_read()
     {
         await using var cluster = await TestCluster.StartReleasedAsync(2, ReleasedServer.Of("0.6.0"));
         var upgraded = cluster.Nodes[1].Host;
@@ -32,6 +32,7 @@ public sealed class AttemptUpgradeTests
         {
             await RetryAsync(older, newer, claim: true, $"claimed-{number}");
             await RetryAsync(older, newer, claim: false, $"replayed-{number}");
+            await RequestChangesAsync(older, newer);
         }
 
         (await OldestCompatibleAsync(cluster)).ShouldBe(oldestCompatible);
@@ -58,6 +59,25 @@ public sealed class AttemptUpgradeTests
         timeline.ShouldContain("all hashes match");
         (await PageAsync(older, "/approvals/" + created.Text("id"))).ShouldContain("Succeeded");
         (await Ci.PostAsync(older, path + "/collect", key: "another-run")).Status.ShouldBe(claim ? 409 : 200);
+    }
+
+    private static async Task RequestChangesAsync(HttpClient older, HttpClient newer)
+    {
+        var id = (await Ci.PostAsync(older, "/api/approvals", new { title = "Refund", context = new { amount = 500 } })).Text("id");
+        var path = "/api/approvals/" + id;
+        var suggestion = new Dictionary<string, int> { ["/amount"] = 200 };
+
+        await ExpectAsync(Ann.PostAsync(newer, path + "/reject", new { reason = "Less.", changesRequested = true, suggestion }));
+
+        var decision = (await Ci.GetAsync(newer, path)).Body!.Value.GetProperty("decision");
+        decision.GetProperty("suggestion").GetProperty("/amount").GetInt32().ShouldBe(200);
+        var read = await Ci.GetAsync(older, path);
+        read.Text("status").ShouldBe("rejected");
+        read.Body!.Value.GetProperty("decision").GetProperty("reason").GetString().ShouldBe("Less. (Suggested: amount = 200)");
+        (await Ci.PostAsync(older, path + "/start")).Text("code").ShouldBe("not-approved");
+        (await Ci.PostAsync(older, path + "/comments", new { text = "Will do." })).Status.ShouldBe(201);
+        foreach (var node in new[] { older, newer })
+            (await PageAsync(node, $"/approvals/{id}/timeline")).ShouldContain("all hashes match");
     }
 
     private static async Task ExpectAsync(Task<Reply> call)

@@ -53,9 +53,10 @@ internal static class ResultRules
     private static bool IsReplaced(Approval? approval, ApprovalCommand.ReportResult command) =>
         approval is Approval.Decided decided && command.Attempt < decided.AttemptCount;
 
-    private static GuardResult? MustBeLatestAttempt(Approval approval, ApprovalCommand.ReportResult command) => IsReplaced(approval, command)
-        ? GuardResult.Refused(RefusalCode.AlreadyReported, "A later attempt has started, so only that attempt can report a result.")
-        : null;
+    private static GuardResult? MustBeLatestAttempt(Approval approval, ApprovalCommand.ReportResult command) =>
+        IsReplaced(approval, command)
+            ? GuardResult.Refused(RefusalCode.AlreadyReported, "A later attempt has started, so only that attempt can report a result.")
+            : null;
 
     private static GuardResult? ReportedBefore(Approval approval, ApprovalCommand.ReportResult command) =>
         approval is Approval.Decided { Erased: false, CurrentResult: { } result }

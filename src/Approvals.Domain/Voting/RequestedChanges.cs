@@ -15,7 +15,7 @@ public sealed record RequestedChanges
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RawJson? Suggestion { get; init; }
 
-    /// <summary>The feedback together with the suggested values, for clients that show only a reason; null to use the vote's reason.</summary>
+    /// <summary>The feedback and the suggested values, for clients that show only a reason; null to use the vote's reason.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? DecisionReason { get; init; }
 }

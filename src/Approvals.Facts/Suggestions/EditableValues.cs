@@ -44,7 +44,8 @@ public static class EditableValues
         return members.Concat(value.Items().SelectMany((item, index) => PartsOf(item, place.Item(index), prefix)));
     }
 
-    private static IEnumerable<EditableValue> ShortValuesOf(ApprovalRequest masked, JsonElement context, CancellationToken cancellationToken)
+    private static IEnumerable<EditableValue> ShortValuesOf(
+        ApprovalRequest masked, JsonElement context, CancellationToken cancellationToken)
     {
         var facts = RequestFacts.OfMasked(masked, cancellationToken);
         var form = new FormLabels(masked.Form);

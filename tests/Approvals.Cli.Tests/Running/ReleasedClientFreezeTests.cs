@@ -35,7 +35,7 @@ public sealed class ReleasedClientFreezeTests(RealService service) : IClassFixtu
     [MemberData(nameof(Versions))]
     public async Task Clients_wait_during_a_freeze_and_run_once_after_it(string version)
     {
-        var commands = await PrepareClientsAsync(version);
+        var commands = await ReleasedClients.PrepareAsync(scripts, version);
         await FreezeAsync();
         jobs.AddRange(commands.Select(command => scripts.Start(command)));
         var ids = await Task.WhenAll(jobs.Select(Approver.IdInAsync));
@@ -46,7 +46,7 @@ public sealed class ReleasedClientFreezeTests(RealService service) : IClassFixtu
         }
 
         // This wait also gives the jobs time to react to the votes.
-        var waited = await scripts.RunAsync($"{FolderOf(version)}/cli/approvals wait {ids[0]} --wait-for 2s");
+        var waited = await scripts.RunAsync($"{ReleasedClients.FolderOf(version)}/cli/approvals wait {ids[0]} --wait-for 2s");
         waited.Exit.ShouldBe(13, waited.Error);
         jobs.Select(job => job.Output).ShouldAllBe(output => output.Length == 0);
 
@@ -60,7 +60,7 @@ public sealed class ReleasedClientFreezeTests(RealService service) : IClassFixtu
     [MemberData(nameof(Versions))]
     public async Task Earlier_approval_passes_the_wait_only_after_the_freeze(string version)
     {
-        var cli = $"{FolderOf(version)}/cli/approvals";
+        var cli = $"{ReleasedClients.FolderOf(version)}/cli/approvals";
         var request = $"{cli} request --title Deploy --approver group:ops --idempotency-key deploy-{version} --wait";
         var (_, id) = await scripts.ApproveAfterAsync(request, "true");
         var wait = $"{cli} wait {id} --wait-for 2s >&2 && echo deployed";
@@ -78,7 +78,7 @@ public sealed class ReleasedClientFreezeTests(RealService service) : IClassFixtu
     [InlineData("0.5.0")]
     public async Task Retry_under_a_used_approval_does_not_start_during_a_freeze(string version)
     {
-        var cli = $"{FolderOf(version)}/cli/approvals";
+        var cli = $"{ReleasedClients.FolderOf(version)}/cli/approvals";
         var request = $"{cli} request --title Deploy --approver group:ops --idempotency-key used-{version} --wait";
         var (_, id) = await scripts.ApproveAfterAsync(request, "true");
         var use = $"curl -fsS -X POST -H \"Authorization: Bearer $APPROVALS_TOKEN\" $APPROVALS_URL/api/approvals/{id}/collect";
@@ -87,7 +87,8 @@ public sealed class ReleasedClientFreezeTests(RealService service) : IClassFixtu
         [
             $"{cli} wait {id} --wait-for 2s >&2 && echo deployed",
             $"{request} --wait-for 2s >&2 && echo deployed",
-            $"PYTHONPATH='{FolderOf(version)}/python' python3 -c 'from approvals import gate; gate.check(\"{id}\")' && echo deployed",
+            $"PYTHONPATH='{ReleasedClients.FolderOf(version)}/python' "
+                + $"python3 -c 'from approvals import gate; gate.check(\"{id}\")' && echo deployed",
         ];
 
         await FreezeAsync();
@@ -99,35 +100,6 @@ public sealed class ReleasedClientFreezeTests(RealService service) : IClassFixtu
             (await scripts.RunAsync(retry)).Output.ShouldBe("deployed\n", retry);
 
         static string Quoted(string command) => $"'{command.Replace("'", "'\\''", StringComparison.Ordinal)}'";
-    }
-
-    private static string FolderOf(string version) => Path.GetDirectoryName(ReleasedServer.Of(version))!;
-
-    /// <returns>One command for each client, which prints a line when it is approved.</returns>
-    private async Task<List<string>> PrepareClientsAsync(string version)
-    {
-        var release = FolderOf(version);
-        var modules = Path.Combine(Built.Root, "clients/typescript/node_modules");
-        var compiled = await scripts.RunAsync(
-            $"cp -r '{release}/typescript' . && '{modules}/.bin/tsc' -p typescript --noCheck --typeRoots '{modules}/@types'");
-        compiled.Exit.ShouldBe(0, compiled.Output + compiled.Error);
-        scripts.Folder.Write("deploy.py", """
-            from approvals import gate
-            gate.approved("Deploy {build}", approvers=["group:ops"])(lambda build: print("deployed", flush=True))(5)
-            """);
-        scripts.Folder.Write("deploy.mjs", """
-            import { gate } from "./typescript/dist/index.js";
-            await gate.approved("Deploy {build}", { approvers: ["group:ops"] }, async () => console.log("deployed"))({ build: 6 });
-            """);
-        List<string> commands =
-        [
-            $"{release}/cli/approvals request --title Deploy --approver group:ops --wait >&2 && echo deployed",
-            $"PYTHONPATH='{release}/python' python3 deploy.py",
-            "node deploy.mjs",
-        ];
-        if (Version.Parse(version) >= new Version(0, 3, 0))
-            commands.Add($"{release}/cli/approvals run --approver group:ops -- echo deployed");
-        return commands;
     }
 
     private async Task FreezeAsync()

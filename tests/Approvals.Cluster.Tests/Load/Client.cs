@@ -18,7 +18,12 @@ internal sealed class Client(int number, LoadUsers users, SharedApprovals shared
     /// <summary>The average pause between two unattended approvals in milliseconds.</summary>
     private const int UnattendedMs = 100;
 
+    private static readonly object Changes = new { reason = "no", changesRequested = true };
+
     private int created;
+
+    /// <summary>False beside version 0.6.0, which refuses the field.</summary>
+    public bool RequestsChanges { get; init; }
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
@@ -53,6 +58,7 @@ internal sealed class Client(int number, LoadUsers users, SharedApprovals shared
             < 26 => AnswerAsync(
                 known, On(Verb.Approve, voter, HttpMethod.Post, "/approve", Amount(roll % 2), $"{roll % 2}"), cancellationToken),
             < 48 => AnswerAsync(known, On(Verb.Approve, voter, HttpMethod.Post, "/approve"), cancellationToken),
+            < 49 when RequestsChanges => AnswerAsync(known, On(Verb.Reject, voter, HttpMethod.Post, "/reject", Changes), cancellationToken),
             < 53 => AnswerAsync(known, On(Verb.Reject, voter, HttpMethod.Post, "/reject", new { reason = "no" }), cancellationToken),
             < 58 => AnswerAsync(known, On(Verb.Retract, voter, HttpMethod.Delete, "/vote"), cancellationToken),
             < 61 => DelegateAsync(known, voter, cancellationToken),

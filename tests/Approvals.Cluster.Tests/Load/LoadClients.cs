@@ -28,7 +28,7 @@ internal sealed class LoadClients
         {
             var random = new Random(seed + number);
             var recording = new RecordingClient(recorder, chooseEndpoint, Random.Shared);
-            var client = new Client(number, users, sharedApprovals, Waiters, recording, random, areHasty);
+            var client = new Client(number, users, sharedApprovals, Waiters, recording, random, areHasty) { RequestsChanges = !hasOlderNodes };
             return AfterAsync(signedIn, () => number < clients ? client.RunAsync(stop.Token) : client.CreateUnattendedAsync(stop.Token));
         })];
         foreach (var number in Enumerable.Range(clients + deadlineClients, policyClients))

@@ -17,10 +17,12 @@ public sealed class AttemptTests
     }
 
     [Fact]
-    public void Failed_action_stops_at_the_limit_of_attempts() => Attempted(Run, ResultOutcome.Failed).When(Run).ThenRefused(RefusalCode.TooMany);
+    public void Failed_action_stops_at_the_limit_of_attempts() =>
+        Attempted(Run, ResultOutcome.Failed).When(Run).ThenRefused(RefusalCode.TooMany);
 
     [Fact]
-    public void Successful_step_can_be_replayed_beyond_the_limit() => Attempted(Replay, ResultOutcome.Succeeded).When(Replay).ThenUnchanged();
+    public void Successful_step_can_be_replayed_beyond_the_limit() =>
+        Attempted(Replay, ResultOutcome.Succeeded).When(Replay).ThenUnchanged();
 
     private static Scenario Attempted(ApprovalCommand.Start start, ResultOutcome outcome)
     {

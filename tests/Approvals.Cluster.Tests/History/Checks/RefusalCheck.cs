@@ -41,6 +41,7 @@ internal static class RefusalCheck
             "inputs-conflict" => operation is { Verb: Verb.Approve, Argument: not null }
                 && replay.EventsOf("vote-cast")
                     .Any(vote => vote.Text("verdict") == "approve" && InputCheck.AmountOf(vote) != operation.Argument),
+            "not-final" => operation.Verb == Verb.Reject && replay.MinRejections > 1,
             "stage-not-open" => replay.Stages.Count > 1,
             "delegation-refused" => operation.Verb == Verb.Delegate,
             "not-decided" => operation.Verb is Verb.Start or Verb.Collect or Verb.Redeem or Verb.RevokeApproval or Verb.ReportResult

@@ -8,7 +8,7 @@ internal static class AllInvariants
     private static readonly Invariant[] EachStep =
     [
         SelfApproval.Check, SkippedStages.Check, Quorum.Check, ApprovalWithoutVotes.Check, InboxMatchesVoting.Check, VotesAfterReset.Check,
-        OperatorPowers.Check, OneResult.Check,
+        OperatorPowers.Check, OneResult.Check, ChangesEndRequest.Check,
     ];
 
     /// <summary>These also check the requests that a step did not change, because a missing change can be the violation.</summary>

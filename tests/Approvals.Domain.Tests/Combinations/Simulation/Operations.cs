@@ -1,6 +1,9 @@
+using Approvals.Domain.Json;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Reporting;
+using Approvals.Domain.Tests.Combinations.Invariants;
+using Approvals.Domain.Voting;
 
 namespace Approvals.Domain.Tests.Combinations.Simulation;
 
@@ -275,7 +278,13 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
     private Step Reject()
     {
         var request = Pending();
-        return Command(request, Voter(request), "rejects", by => new ApprovalCommand.CastVote(by, Verdict.Reject) { Reason = "No" });
+        if (request.Submission.Number % 3 != 0)
+            return Command(request, Voter(request), "rejects", by => new ApprovalCommand.CastVote(by, Verdict.Reject) { Reason = "No" });
+
+        var changes = new RequestedChanges { Suggestion = new RawJson("""{"/amount":1}""") };
+        return Command(
+            request, Voter(request), "requests changes",
+            by => new ApprovalCommand.CastVote(by, Verdict.Reject) { Reason = ChangesEndRequest.Feedback, Changes = changes });
     }
 
     private Step Retract()

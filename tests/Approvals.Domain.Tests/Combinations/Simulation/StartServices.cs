@@ -34,7 +34,9 @@ internal static class StartServices
             WasSuperseded = world.HasSuccessor(request, run),
             OverlapsRun = world.RunningBeside(request, run) is not null,
         };
-        request.Attempts.Start(start, isFirstClaim: claims && !request.IsCollected);
+        // Without a claim, a result or a group, the start is only a check (ADR 0026).
+        if (claims || reportsResult || request.Group is not null)
+            request.Attempts.Start(start, isFirstClaim: claims && !request.IsCollected);
         request.Starts.Add(start);
         world.RecordOrder(request, run);
         if (reportsResult && request.Group is not null)
