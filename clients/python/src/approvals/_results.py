@@ -3,7 +3,7 @@
 import inspect
 import logging
 import time
-from typing import Optional
+from typing import Dict, Optional
 
 from ._calls import Backoff, Call
 from ._client import ApprovalsClient, _path
@@ -84,7 +84,9 @@ def _send(
     patience = 0 if approval.concurrency is None else _PATIENCE_IN_GROUP
     deadline = time.monotonic() + patience
     backoff = Backoff(1, 10)
-    body = {"outcome": outcome, **({"message": message} if message else {})}
+    body: Dict[str, str] = {"outcome": outcome}
+    if message is not None:
+        body["message"] = message
     call = Call.post(_path(approval.id, "result"), body)
     call = call._replace(attempt=approval.attempts)
     while True:
