@@ -27,6 +27,8 @@ internal sealed class AzureDevOpsConsumer : Consumer
         // Azure runs the stage only if the check has succeeded.
         if (result == "succeeded")
             await File.WriteAllTextAsync(trial.Marker, "", trial.Stopping);
+        // The sample logs its reason before the callback, but the pipe can deliver that line later.
+        await Eventually.Async(() => sample.Output.Contains($": {result}: ", StringComparison.Ordinal));
         return new Ending(0, $"Azure received: {result}\n{sample.Output}");
     }
 
