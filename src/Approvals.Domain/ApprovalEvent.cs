@@ -102,6 +102,9 @@ public abstract record ApprovalEvent
         /// <inheritdoc cref="OperatorCall" path="/summary"/>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public OperatorCall? Call { get; init; }
+
+        /// <summary>True if the event's actor replaced the approver, who therefore did not choose the delegate.</summary>
+        public bool IsReplacementBy(Principal? actor) => !Automatic && FromPerson is null && actor is not null && actor != From;
     }
 
     /// <summary>

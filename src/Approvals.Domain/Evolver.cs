@@ -125,6 +125,7 @@ public static class Evolver
             FromPerson = delegated.FromPerson,
             ToPerson = delegated.ToPerson,
             PermittedBy = delegated.Call?.ApprovalId,
+            ReplacedBy = delegated.IsReplacementBy(recorded.Actor) ? recorded.Actor : null,
         };
 
     private static Vote VoteOf(ApprovalEvent.VoteCast vote, RecordedEvent recorded) => new(vote.By, vote.OnBehalfOf, vote.Verdict)

@@ -12,6 +12,9 @@ public enum NewFeature
     /// <summary>Later attempts and starts without a claim. Older versions read their events, but their entities never write them.</summary>
     Attempts,
 
+    /// <summary>Replacements that the replaced approver cannot revoke. Older entities treat them as ordinary delegations.</summary>
+    FinalReplacements,
+
     /// <summary>Requests for changes. Older versions read them as rejections, and their entities would drop the suggestion.</summary>
     ChangeRequests,
 }

@@ -19,6 +19,7 @@ public static class RequiredSchema
     public static NewFeature? FeatureOfEntity(ApprovalCommand command) => command switch
     {
         ApprovalCommand.Start { ReportsResult: true } or ApprovalCommand.Start { LeavesUnclaimed: true } => NewFeature.Attempts,
+        ApprovalCommand.Replace or ApprovalCommand.RevokeDelegation => NewFeature.FinalReplacements,
         ApprovalCommand.ReportResult => NewFeature.Attempts,
         ApprovalCommand.CastVote { Changes: not null } => NewFeature.ChangeRequests,
         _ => null,

@@ -3,7 +3,7 @@ using Approvals.Domain.Principals;
 
 namespace Approvals.Domain.Delegations;
 
-/// <summary>The rules for handing the vote of an approver who has left to another person. From then on it is an ordinary delegation.</summary>
+/// <summary>The rules for giving an approver's vote to another user. The result is a delegation that the approver cannot revoke.</summary>
 internal static class ReplacementRules
 {
     public static GuardResult Replace(DecisionContext context, ApprovalCommand.Replace command)
@@ -15,6 +15,7 @@ internal static class ReplacementRules
             ?? Guard.Replay(context, command)
             ?? Guard.MustBeRequesterOrOperator(context, command.Caller, "Only the requester or an operator can replace an approver.")
             ?? DelegationRules.NotAdministration(context.Approval!)
+            ?? MustBeUser(command.From)
             ?? (command.Caller.Is(Roles.Operator) ? AsOperator(context, command, right) : AsRequester(context.Approval!, command, right))
             ?? WithinPolicy(context.Approval!, command, right)
             ?? DoneBefore(context.Approval!, command)
@@ -29,6 +30,18 @@ internal static class ReplacementRules
             ?? context.Accept(
                 command, command.Caller, DelegationRules.Delegated(context.Approval!, delegation, right) with { Call = command.Call });
     }
+
+    /// <summary>A replaced approver cannot vote, delegate, or take the vote back.</summary>
+    public static GuardResult? NotReplaced(Approval approval, Caller caller)
+    {
+        if (approval.DelegationFrom(caller) is not { ReplacedBy: { } by } replacement)
+            return null;
+        var detail = $"{by.Name} replaced you with {replacement.To.Name} as an approver for this request.";
+        return GuardResult.Refused(RefusalCode.NotAnApprover, detail);
+    }
+
+    private static GuardResult? MustBeUser(Principal from) =>
+        from.IsUser ? null : GuardResult.Refused(RefusalCode.DelegationRefused, $"Only a user can be replaced, and {from} is not a user.");
 
     /// <summary>On its creator's run, an operator's key can do only what the requester can, because it hides who chose the approver.</summary>
     private static GuardResult? AsOperator(DecisionContext context, ApprovalCommand.Replace command, VotingRight right)
@@ -79,10 +92,19 @@ internal static class ReplacementRules
             ? GuardResult.Refused(RefusalCode.DelegationRefused, $"{command.From} started this request and has no vote to hand over.")
             : null;
 
-    private static GuardResult? Waited(Approval approval, ApprovalCommand.Replace command, VotingRight right) =>
-        !command.From.IsUser || right is { Own.Count: 0, Received.Count: 0 } ? GuardResult.Refused(RefusalCode.DelegationRefused, $"{command.From} is not an approver for this request.")
-        : approval.DelegationFrom(command.From) is not null
-            ? GuardResult.Refused(RefusalCode.DelegationRefused, $"{command.From} delegated their vote to {DelegationChain.Of(approval).HolderOf(command.From)}. Replace the delegate instead.")
-        : approval.VoteOf(command.From) is not null ? GuardResult.Refused(RefusalCode.AlreadyVoted, $"{command.From} has already voted.")
-        : null;
+    private static GuardResult? Waited(Approval approval, ApprovalCommand.Replace command, VotingRight right)
+    {
+        if (right is { Own.Count: 0, Received.Count: 0 })
+            return GuardResult.Refused(RefusalCode.DelegationRefused, $"{command.From} is not an approver for this request.");
+        if (approval.DelegationFrom(command.From) is not null)
+        {
+            var holder = DelegationChain.Of(approval).HolderOf(command.From);
+            var detail = $"{holder} votes on behalf of {command.From}. Replace the delegate instead.";
+            return GuardResult.Refused(RefusalCode.DelegationRefused, detail);
+        }
+
+        return approval.VoteOf(command.From) is null
+            ? null
+            : GuardResult.Refused(RefusalCode.AlreadyVoted, $"{command.From} has already voted.");
+    }
 }

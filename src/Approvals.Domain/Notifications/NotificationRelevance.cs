@@ -55,7 +55,12 @@ public static class NotificationRelevance
     /// who were asked are reminded.
     /// </summary>
     public static bool AsksForVote(Approval approval, NotificationKind kind, string recipient) =>
-        CanAskForVote(kind) && !Notification.IsEndpoint(recipient) && (kind == NotificationKind.Reminder || !IsOnlyInformed(approval, recipient));
+        CanAskForVote(kind) && !Notification.IsEndpoint(recipient)
+        && (kind == NotificationKind.Reminder || !IsOnlyInformed(approval, recipient))
+        && !(kind == NotificationKind.Delegated && WasReplaced(approval, recipient));
+
+    private static bool WasReplaced(Approval approval, string recipient) =>
+        Principal.TryParse(recipient, out var user) && approval.DelegationFrom(user)?.ReplacedBy is not null;
 
     /// <summary>
     /// Why a notification does not have to be sent any more; null if it must be sent. Endpoints are notified also of what asks nobody any more, because

@@ -154,6 +154,8 @@ public static class NotificationRules
         ApprovalEvent.Reminded reminded => Texts(reminded.To).Concat(VotersByRole(after)),
         // An out-of-office delegation follows a request or a vote that the requester already knows about.
         ApprovalEvent.Delegated { Automatic: true } delegated when after.Request.Requester.IsUser => [delegated.To.Text],
+        ApprovalEvent.Delegated replaced when replaced.IsReplacementBy(recorded.Actor) =>
+            [replaced.To.Text, after.Request.Requester.Text, replaced.From.Text],
         ApprovalEvent.Delegated delegated => [delegated.To.Text, after.Request.Requester.Text],
         // Without an actor a vote gave the voting right back, and the delegator does not know. The requester is notified of the vote.
         ApprovalEvent.DelegationRevoked revoked when recorded.Actor is null => [revoked.From.Text],

@@ -35,6 +35,8 @@ public static class DesiredDelegation
 
     private static bool IsOutdated(Delegation actual, Absence absence)
     {
+        if (actual.ReplacedBy is not null)
+            return false;
         if (actual.To == absence.Replaced?.DelegateAt(actual.At))
             return true;
         if (absence.PersonOf(actual.To) is { IsActive: false })

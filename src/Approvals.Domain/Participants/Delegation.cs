@@ -28,6 +28,10 @@ public sealed record Delegation(Principal From, Principal To, string? Reason, [p
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Guid? PermittedBy { get; init; }
 
+    /// <summary>The operator or requester who replaced <see cref="From"/>. Null if the delegation is the delegator's own.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Principal? ReplacedBy { get; init; }
+
     /// <summary>False after the delegator has revoked the delegation, or a vote has ended it.</summary>
     [JsonIgnore]
     public bool IsActive => RevokedAt is null;

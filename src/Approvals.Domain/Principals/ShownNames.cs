@@ -55,6 +55,7 @@ public sealed class ShownNames
             .Concat(request.NotifyUsers.Select(address => Principal.TryParse("user:" + address, out var person) ? person : null).OfType<Principal>())
             .Concat(approval.Votes.SelectMany(vote => vote.OnBehalfOf is { } other ? new[] { vote.By, other } : [vote.By]))
             .Concat(approval.Delegations.SelectMany(delegation => new[] { delegation.From, delegation.To }))
+            .Concat(approval.Delegations.Select(delegation => delegation.ReplacedBy).OfType<Principal>())
             .Concat(approval.Comments.Select(comment => comment.By))
             .Concat(approval.RetractedBy)
             .Concat((approval as Approval.Decided)?.Decision.By ?? [])

@@ -94,6 +94,8 @@ internal static class VoteRules
         // A standing vote was cast with a voting right. So its repeat is no error, even if the caller has left the group since.
         if (context.Approval!.OwnVoteOf(caller) is not null)
             return null;
+        if (ReplacementRules.NotReplaced(context.Approval!, caller) is { } replaced)
+            return replaced;
         if (context.Approval!.DelegationFrom(caller) is { } delegation)
         {
             var detail = $"You delegated your vote to {delegation.To.Name}. Revoke the delegation to vote yourself.";

@@ -16,6 +16,7 @@ internal sealed class OlderVersions(SqlDatabase database, ILogger<OlderVersions>
         [NewFeature.GroupPlaces] = 57,
         [NewFeature.OwnRelease] = 57,
         [NewFeature.Attempts] = 57,
+        [NewFeature.FinalReplacements] = 57,
         [NewFeature.ChangeRequests] = 57,
     };
 

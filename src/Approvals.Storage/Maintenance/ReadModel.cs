@@ -251,11 +251,13 @@ internal sealed class ReadModelTables(SqlDialect dialect)
         _ => text,
     };
 
-    /// <summary>Version 0.6.0 stores no attempts. That is no fault, so a check ignores them, but a rebuild adds them.</summary>
+    /// <summary>Version 0.6.0 stores no attempts or replacement authors. A check ignores them, but a rebuild adds them.</summary>
     private static string NormalState(string text, bool isCheck)
     {
         var state = JsonSerializer.Deserialize(text, Json.ApprovalSnapshot)!;
         state = state with { RecentCommands = null, LatestAttempt = isCheck ? null : state.LatestAttempt };
+        if (isCheck)
+            state = state with { Delegations = [.. state.Delegations.Select(delegation => delegation with { ReplacedBy = null })] };
         return JsonSerializer.Serialize(state, Json.ApprovalSnapshot);
     }
 

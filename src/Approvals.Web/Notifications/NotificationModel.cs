@@ -40,7 +40,7 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
 
     /// <summary>The subject of the sentence that <see cref="TextOf(InAppNotification, ShownNames)"/> completes, or null.</summary>
     public Principal? ActorOf(InAppNotification notification, ShownNames names) =>
-        Events.GetValueOrDefault(notification.Id) is { } recorded && ActionOf(recorded.Event, names) is not null ? recorded.Actor : null;
+        Events.GetValueOrDefault(notification.Id) is { } recorded && ActionOf(recorded, names) is not null ? recorded.Actor : null;
 
     /// <summary>What happened, with the outcome and who decided where the notification is about a decision.</summary>
     public string TextOf(InAppNotification notification, ShownNames names)
@@ -50,7 +50,7 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
         return Events.GetValueOrDefault(notification.Id) switch
         {
             { Event: ApprovalEvent.Reopened } => "Needs votes again",
-            { Actor: not null } cause when ActionOf(cause.Event, names) is { } action => action,
+            { Actor: not null } cause when ActionOf(cause, names) is { } action => action,
             _ => TextOf(notification.Event),
         };
     }
@@ -85,13 +85,15 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
         return decision.Reason is { } reason ? $"{text}: {TextLimit.Cut(SafeText.Line(reason.ToText(names)), MaxReason)}" : text;
     }
 
-    private static string? ActionOf(ApprovalEvent cause, ShownNames names) => cause switch
+    private static string? ActionOf(RecordedEvent cause, ShownNames names) => cause.Event switch
     {
         ApprovalEvent.Requested => "requested approval",
         ApprovalEvent.VoteCast { Verdict: Verdict.Approve, Inputs: { Text: not "{}" } inputs } =>
             $"approved with {TextLimit.Cut(SafeText.Line(Credentials.Mask(InputValues.Summarize(inputs))), MaxReason)}",
         ApprovalEvent.VoteCast vote => vote.Verdict == Verdict.Approve ? "approved" : "rejected",
         ApprovalEvent.VoteRetracted => "retracted their vote",
+        ApprovalEvent.Delegated replaced when replaced.IsReplacementBy(cause.Actor) =>
+            $"replaced the approver {names.Text(replaced.From)} with {names.Text(replaced.To)}",
         ApprovalEvent.Delegated delegated => $"delegated their vote to {names.Text(delegated.To)}",
         ApprovalEvent.DelegationRevoked => "got their delegated vote back",
         ApprovalEvent.Commented => "commented",

@@ -67,7 +67,7 @@ public sealed record ActionText(string Key, string Button, string After)
             "approve" or "allow" => approval.OwnVoteOf(self)?.Verdict == Verdict.Approve,
             "reject" => approval.OwnVoteOf(self)?.Verdict == Verdict.Reject,
             "retract" => approval.HasRetracted(self),
-            "delegate" => approval.OwnDelegationFrom(self) is not null,
+            "delegate" => approval.OwnDelegationFrom(self) is { ReplacedBy: null },
             "end-allowance" => approval is Approval.Decided { Allowance.Ended: not null },
             "revoke-approval" => approval is Approval.Decided { Revocation: not null },
             "exempt" => approval.Exemptions.Count > 0,

@@ -124,7 +124,7 @@ public sealed record TimelineText
                 ("check", "good", Sentence.Of($"approved{For(vote, request)}{Allowed(vote.Allowance)}"), vote.Comment),
             ApprovalEvent.VoteCast vote => ("cross", "bad", Sentence.Of($"rejected{For(vote, request)}"), Join(vote.Reason, vote.Comment)),
             ApprovalEvent.VoteRetracted => ("undo", "plain", Sentence.Plain("retracted their vote"), null),
-            ApprovalEvent.Delegated { Automatic: false, FromPerson: null } replaced when recorded.Actor != replaced.From =>
+            ApprovalEvent.Delegated replaced when replaced.IsReplacementBy(recorded.Actor) =>
                 ("hand", "plain", Sentence.Of($"replaced the approver {replaced.From} with {replaced.To}"), replaced.Reason),
             ApprovalEvent.Delegated handed => ("hand", "plain", Delegated(handed), handed.Automatic ? null : handed.Reason),
             ApprovalEvent.DelegationRevoked back when recorded.Actor is null =>

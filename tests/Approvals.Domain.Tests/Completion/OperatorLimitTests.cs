@@ -50,7 +50,7 @@ public sealed class OperatorLimitTests
     {
         var replace = Replace(Operator) with { Call = new OperatorCall { ApprovalId = Some.Id } };
 
-        Given(Requested(), Done(replace), RevokedDelegation(Ann)).When(replace).ThenRefused(RefusalCode.PolicyViolation);
+        Given(Requested(), Done(replace)).When(replace with { From = Bob.Self }).ThenRefused(RefusalCode.PolicyViolation);
     }
 
     [Fact]

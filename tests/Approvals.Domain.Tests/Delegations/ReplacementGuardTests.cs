@@ -1,3 +1,5 @@
+using Approvals.Domain.OutOfOffice;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using static Approvals.Domain.Tests.Holds.HoldSteps;
@@ -18,7 +20,39 @@ public sealed class ReplacementGuardTests
     [Fact]
     public void Repeated_replacement_changes_nothing() => Given(Requested(), Done(AnnWithDora with { Key = Key("once") }))
         .When(AnnWithDora).ThenUnchanged()
-        .When(RevokedDelegation(Ann)).When(AnnWithDora with { Key = Key("once") }).ThenUnchanged();
+        .When(Approved(Bob)).When(AnnWithDora with { Key = Key("once") }).ThenUnchanged();
+
+    [Fact]
+    public void Replaced_approver_cannot_vote_delegate_or_revoke()
+    {
+        var replaced = Given(Requested(), Done(AnnWithDora));
+        ApprovalCommand[] attempts = [Approve(Ann), Reject(Ann), DelegateTo(Ann, Dora), DelegateTo(Ann, Carl), RevokeDelegation(Ann)];
+        foreach (var attempt in attempts)
+        {
+            replaced.When(attempt).ThenRefused(RefusalCode.NotAnApprover).Last!.Refusal!.Detail
+                .ShouldBe($"{Operator.Self.Name} replaced you with {Dora.Self.Name} as an approver for this request.");
+        }
+    }
+
+    [Fact]
+    public void End_of_an_absence_does_not_undo_a_replacement()
+    {
+        var period = new OutOfOfficePeriod(Start.AddDays(-1), Start.AddDays(1), Dora.Self.Text);
+        var returned = new Absence(Ann, null) { Replaced = period };
+
+        OutOfOfficeDelegation.CommandToEnd(Given(Requested(), DelegatedTo(Ann, Dora)).Open(), returned).ShouldNotBeNull();
+        OutOfOfficeDelegation.CommandToEnd(Given(Requested(), Done(AnnWithDora)).Open(), returned).ShouldBeNull();
+    }
+
+    [Fact]
+    public void Refusal_for_a_group_says_that_only_a_user_can_be_replaced()
+    {
+        foreach (var caller in (Caller[])[Operator, Rita])
+        {
+            Given(Requested(Request(from: [Legal]))).When(AnnWithDora with { Caller = caller, From = Legal })
+                .ThenRefused(RefusalCode.DelegationRefused).Last!.Refusal!.Detail.ShouldStartWith("Only a user can be replaced");
+        }
+    }
 
     [Fact]
     public void Only_a_user_who_still_has_a_vote_can_be_replaced() =>

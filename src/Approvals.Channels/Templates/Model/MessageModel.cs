@@ -151,7 +151,7 @@ internal static class EventSentence
                 : "A vote was cast",
             NotificationKind.VoteRetracted => approval.RetractedBy is [.., var person] ? $"{names.Text(person)} retracted their vote" : "A vote was retracted",
             NotificationKind.Delegated => approval.Delegations.LastOrDefault(delegation => delegation.At <= until) is { } given
-                ? $"The vote of {names.Text(given.From)} was delegated to {names.Text(given.To)}"
+                ? Delegated(given, names)
                 : "A vote was delegated",
             // One vote can end several delegations, and each delegator is notified of the own one.
             NotificationKind.DelegationRevoked => approval.Delegations.Where(delegation => delegation.RevokedAt <= until)
@@ -172,6 +172,10 @@ internal static class EventSentence
             _ => "The request was updated",
         };
     }
+
+    private static string Delegated(Delegation given, ShownNames names) => given.ReplacedBy is { } by
+        ? $"{names.Text(by)} replaced the approver {names.Text(given.From)} with {names.Text(given.To)}"
+        : $"The vote of {names.Text(given.From)} was delegated to {names.Text(given.To)}";
 
     private static string Held(Approval approval) => approval.Ready?.Grounds.Cause == Cause.Timeout
         ? "Nobody objected before the deadline, so the request will be approved after its hold"
