@@ -22,6 +22,7 @@ public static class StrandingSetup
         .AddSingleton<DeadlineForecasts>()
         .AddSingleton<AffectedRequests>()
         .AddSingleton<IReconciler, AbsenceReconciler>()
+        .AddSingleton<IReconciler, ReturnReconciler>()
         .AddSingleton<IReconciler, DepartureReconciler>()
         .AddVoterChecks(settings);
 

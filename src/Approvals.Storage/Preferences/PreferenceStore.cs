@@ -2,6 +2,7 @@ using System.Data.Common;
 using Approvals.Application.People;
 using Approvals.Application.Preferences;
 using Approvals.Domain.Preferences;
+using Approvals.Domain.Principals;
 
 namespace Approvals.Storage.Preferences;
 
@@ -18,6 +19,26 @@ internal sealed class PreferenceStore(SqlDatabase database) : IPreferenceStore, 
     {
         var rows = await database.Deliveries.QueryAsync(CopiesSql(dialect), new { people = users.ToArray() }, CopyOf, cancellationToken);
         return rows.ToDictionary(StringComparer.Ordinal);
+    }
+
+    public async Task<IReadOnlyDictionary<Principal, OutOfOfficePeriod>> FindEndedAbsencesAsync(
+        DateTimeOffset since, DateTimeOffset until, CancellationToken cancellationToken)
+    {
+        var rows = await database.Background.QueryAsync(
+            """
+            SELECT principal, preferences FROM user_preferences
+            WHERE away_until > @since AND away_until <= @until
+              AND EXISTS (SELECT 1 FROM approval_requests r WHERE r.status = 'pending' AND r.created_at < away_until)
+            """,
+            new { since, until }, row => (Name: row.GetString(0), Text: row.GetString(1)), cancellationToken);
+        var ended = new Dictionary<Principal, OutOfOfficePeriod>();
+        foreach (var (name, text) in rows)
+        {
+            if (Principal.TryParse(name, out var user) && PreferencesText.TryRead(text)?.OutOfOffice is { } period)
+                ended[user] = period;
+        }
+
+        return ended;
     }
 
     /// <summary>Reads the copies under the names in <c>@people</c>.</summary>

@@ -27,15 +27,16 @@ internal static class ProgressLine
         var hold = (summary.Describe(checkedHold) ?? summary.LastingHold)?.Text(Time);
         var isRepetition = message.Template == MessageTemplates.Decided && RepeatsDecision(approval);
         var isHeld = (checkedHold ?? approval.HoldAt(message.Now)) is not null;
-        var votes = isRepetition ? null : VotesOf(approval, summary, names, isHeld);
+        var votes = isRepetition ? null : VotesOf(message, summary, names, isHeld);
         return hold is null || votes is null ? hold ?? votes : $"{hold} {votes}";
 
         string Time(DateTimeOffset at) => LocalTime.Text(at, message.TimeZone);
     }
 
     /// <returns>Null for a revoked request, and for a request that was decided or became ready without an approving vote.</returns>
-    private static string? VotesOf(Approval approval, RequestSummary summary, ShownNames names, bool isHeld)
+    private static string? VotesOf(OutgoingMessage message, RequestSummary summary, ShownNames names, bool isHeld)
     {
+        var approval = message.Approval;
         var approvers = ApprovalsIn(approval).ToLookup(vote => vote.Stage == approval.Stage, vote => names.Text(vote.By));
         if (summary.Revocation is not null || (!summary.NeedsVotes && approvers.Count == 0))
             return null;
@@ -44,9 +45,22 @@ internal static class ProgressLine
         List<string> sentences = [approvers.Contains(true) ? $"{count}: {Subject(approvers[true])} approved." : $"{count} approvals."];
         if (approvers.Contains(false))
             sentences.Add($"{Subject(approvers[false])} approved earlier.");
+        if (Representation(approval, message.Recipient, names) is { } representation)
+            sentences.Add(representation);
         if (summary.NeedsVotes)
             sentences.AddRange(Outlook(summary.Progress, names, isHeld));
         return SafeText.Line(string.Join(' ', sentences));
+    }
+
+    /// <summary>Names the delegators of a recipient who is asked to vote. It avoids "you", because a destination can be shared.</summary>
+    private static string? Representation(Approval approval, string recipient, ShownNames names)
+    {
+        if (approval.Delegations.Count == 0 || !Principal.TryParse(recipient, out var holder))
+            return null;
+        var delegators = DelegationChain.Of(approval).ReceivedBy(holder).Select(delegation => names.Text(delegation.From)).ToList();
+        return delegators.Count > 0 && NotificationRelevance.HasOpenVote(approval, recipient)
+            ? $"{Subject([names.Text(holder)])} votes on behalf of {Subject(delegators)}."
+            : null;
     }
 
     /// <summary>True if the decision names everyone who approved, so that the line would only repeat it.</summary>
