@@ -16,19 +16,34 @@ public sealed class RequestNoticeReader(
     IRelatedRequests requests, IDisplayNames displayNames, ShippedChangesReader changes, IStartGroups groups)
 {
     /// <param name="reader">Null for a reader who may see no other request.</param>
-    public Task<IReadOnlyList<RequestNotice>> ReadAsync(Approval approval, Caller? reader, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<RequestNotice>> ReadAsync(Approval approval, Caller? reader, CancellationToken cancellationToken)
     {
         var remarks = new RemarkNotices(approval, author => reader?.Is(author) == true);
-        return ReadAsync(approval, remarks, other => reader is not null && Visibility.MayRead(other, reader), cancellationToken);
+        var onlyQuoted = new HashSet<Guid?>();
+        var notices = await ReadAsync(approval, remarks, MayRead, cancellationToken);
+        return [.. notices.Select(notice => onlyQuoted.Contains(notice.Related) ? notice with { Related = null } : notice)];
+
+        bool MayRead(Approval other)
+        {
+            if (reader is null)
+                return false;
+            if (Visibility.MayRead(other, reader))
+                return true;
+            onlyQuoted.Add(other.Id);
+            return Visibility.MayQuoteToDelegate(other, approval, DelegationChain.Of(approval).ReceivedBy(reader));
+        }
     }
 
-    /// <summary>A message quotes only a request that involved its recipient, or everyone who is asked now.</summary>
+    /// <summary>A message quotes only a request that involved its recipient, a delegator, or everyone who is asked now.</summary>
     public Task<IReadOnlyList<RequestNotice>> ReadForMessageAsync(Approval approval, string recipient, CancellationToken cancellationToken)
     {
         return ReadAsync(approval, new RemarkNotices(approval, author => author.Text == recipient), MayRead, cancellationToken);
 
         bool MayRead(Approval other)
         {
+            var received = Principal.TryParse(recipient, out var holder) ? DelegationChain.Of(approval).ReceivedBy(holder) : [];
+            if (Visibility.MayQuoteToDelegate(other, approval, received))
+                return true;
             var readers = InboxRow.Of(other).Select(row => row.Principal).ToHashSet(StringComparer.Ordinal);
             return readers.Contains(recipient) || InboxRow.Of(approval).Where(row => row.Open).All(row => readers.Contains(row.Principal));
         }

@@ -10,6 +10,17 @@ public static class Visibility
     public static bool MayRead(Approval approval, Caller caller) =>
         caller.Run is null ? IsReader(approval, caller) : approval.IsRequester(caller);
 
+    /// <summary>
+    /// True if the notices of a request may quote another request of its requester to a delegate, because a delegator may read it. The
+    /// delegate cannot open the other request.
+    /// </summary>
+    /// <param name="received">The delegations of <paramref name="reviewed"/> that the delegate holds.</param>
+    public static bool MayQuoteToDelegate(Approval other, Approval reviewed, IEnumerable<Delegation> received) =>
+        other.Request.Requester == reviewed.Request.Requester && received.Any(delegation => IsInvolved(other, DelegatorOf(delegation)));
+
+    private static Caller DelegatorOf(Delegation delegation) =>
+        new(delegation.From, [.. delegation.Principals.Where(name => name.Kind == PrincipalKind.Group)], Roles.Approver);
+
     private static bool IsReader(Approval approval, Caller caller) =>
         caller.ReadsEverything
         || approval.IsRequester(caller)
