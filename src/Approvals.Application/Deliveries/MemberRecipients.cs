@@ -92,7 +92,7 @@ public sealed class MemberRecipients(DeliveryPlanner planner, IMembershipReader 
             : null;
     }
 
-    /// <summary>The requests that only list their recipient in <c>notifyUsers</c>, unless that user is known to have access.</summary>
+    /// <summary>The requests that only list their recipient in <c>notifyUsers</c>, unless that user may have access.</summary>
     public async Task<IReadOnlyList<Guid>> FindUnreadableAsync(IEnumerable<LeasedDelivery> deliveries, CancellationToken cancellationToken)
     {
         var informed = deliveries.Where(IsOnlyListed).ToList();
@@ -102,8 +102,14 @@ public sealed class MemberRecipients(DeliveryPlanner planner, IMembershipReader 
         return [.. informed.Where(delivery => !MayRead(delivery)).Select(delivery => delivery.ApprovalId)];
 
         bool MayRead(LeasedDelivery delivery) => found.TryGetValue(Principal.Parse(delivery.Recipient), out var member)
-            && Visibility.MayRead(delivery.Approval!, member.ToCaller());
+            ? Visibility.MayRead(delivery.Approval!, member.ToCaller())
+            : AdmitsUnnamedUsers(delivery.Approval!);
     }
+
+    /// <summary>The roles and groups of a user who has never signed in are unknown, so that user may be able to vote.</summary>
+    private static bool AdmitsUnnamedUsers(Approval approval) =>
+        approval.Request.Stages.Any(stage => stage.Rules.Any(rule => rule.IsAnyone))
+        || approval.Request.Listed().Any(name => name.Kind == PrincipalKind.Group);
 
     private bool IsOnlyListed(LeasedDelivery delivery)
     {
