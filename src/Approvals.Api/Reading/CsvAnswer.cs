@@ -21,11 +21,11 @@ public sealed class CsvAnswer(IApprovalReader reader, Caller caller, HistoryFilt
         httpContext.Response.ContentType = Csv.ContentType;
         httpContext.Response.Headers.ContentDisposition = "attachment; filename=\"approvals.csv\"";
         await httpContext.Response.WriteAsync(Csv.ByteOrderMark + form.Header(), httpContext.RequestAborted);
-        await httpContext.Response.WriteAsync(Csv.Rows(page, httpContext.DatabaseClock(), form), httpContext.RequestAborted);
+        await WriteRowsAsync(httpContext, page, form);
         while (page.Next is { } next)
         {
             page = await ReadAsync(next, httpContext.RequestAborted);
-            await httpContext.Response.WriteAsync(Csv.Rows(page, httpContext.DatabaseClock(), form), httpContext.RequestAborted);
+            await WriteRowsAsync(httpContext, page, form);
         }
     }
 
@@ -47,6 +47,12 @@ public sealed class CsvAnswer(IApprovalReader reader, Caller caller, HistoryFilt
             return accepted.Where(range => wanted.IsSubsetOf(new MediaTypeHeaderValue(range.MediaType))).OrderBy(range => range.MatchesAllTypes ? 2 : range.MatchesAllSubTypes ? 1 : 0)
                 .Select(range => range.Quality ?? 1).FirstOrDefault();
         }
+    }
+
+    private async Task WriteRowsAsync(HttpContext context, ApprovalList page, FormColumns form)
+    {
+        await foreach (var part in CommentedPages.ReadAsync(reader, page, context.RequestAborted))
+            await context.Response.WriteAsync(Csv.Rows(part, context.DatabaseClock(), form), context.RequestAborted);
     }
 
     /// <summary>The columns reveal the policy's form, so the caller must be able to read the policy or one of its requests.</summary>

@@ -46,10 +46,11 @@ internal sealed class RequestLists(IApprovalReader reader, DatabaseClock clock, 
         await ForEachDecidedAsync(filter, AddAsync, cancellationToken);
         await csv.CopyToAsync(archive, cancellationToken);
 
-        Task AddAsync(ApprovalList page)
+        async Task AddAsync(ApprovalList page)
         {
             var revoked = page.Items.Where(item => item is Approval.Decided { Revocation.At: var at } && period.Contains(at)).ToList();
-            return csv.AddAsync(Csv.Rows(page with { Items = revoked }, clock), revoked.Count + page.Unreadable.Count, cancellationToken);
+            await foreach (var part in CommentedPages.ReadAsync(reader, page with { Items = revoked }, cancellationToken))
+                await csv.AddAsync(Csv.Rows(part, clock), part.Items.Count + part.Unreadable.Count, cancellationToken);
         }
     }
 

@@ -26,11 +26,13 @@ public static partial class Csv
         + ",result,resultExitCode,resultMessage,resultLink,resultAt"
         + ",workloadIssuer,workloadClaims"
         + ",administration,appliedAt"
-        + ",attempts\r\n";
+        + ",attempts"
+        + ",comments,onBehalfOf\r\n";
 
     /// <summary>Comes first in the file, because spreadsheets otherwise read UTF-8 in the legacy encoding of their locale.</summary>
     public const string ByteOrderMark = "\ufeff";
 
+    /// <param name="page">Must have its comments and remarks. See <see cref="CommentedPages"/>.</param>
     public static string Rows(ApprovalList page, DatabaseClock clock) => Rows(page, clock, FormColumns.None);
 
     public static string Rows(ApprovalList page, DatabaseClock clock, FormColumns form) => string.Concat(
@@ -61,17 +63,33 @@ public static partial class Csv
             result?.Link, result is null ? null : UtcJsonConverter.Text(result.At),
             request.Workload?.Issuer, request.Workload?.Claims.Text,
             request.Administration is null ? "false" : "true", appliedAt is null ? null : UtcJsonConverter.Text(appliedAt.Value),
-            decided.AttemptCount.ToString(CultureInfo.InvariantCulture));
+            decided.AttemptCount.ToString(CultureInfo.InvariantCulture),
+            CommentsOf(approval),
+            DelegatesOf(approval));
 
         string Count(Verdict verdict) => approval.Votes.Count(vote => vote.Verdict == verdict).ToString(CultureInfo.InvariantCulture);
     }
+
+    /// <summary>Everything that people wrote with a vote or as a comment. Each text is one line, so it cannot imitate another.</summary>
+    private static string CommentsOf(Approval approval)
+    {
+        var texts = approval.Votes.SelectMany(vote => new[] { vote.Reason, vote.Comment }.Select(text => (vote.At, vote.By, Text: text)))
+            .Concat(approval.Comments.Select(comment => (comment.At, comment.By, Text: (string?)comment.Text)))
+            .Where(entry => !string.IsNullOrWhiteSpace(entry.Text))
+            .OrderBy(entry => entry.At)
+            .Select(entry => $"{UtcJsonConverter.Text(entry.At)} {entry.By}: {Credentials.Mask(entry.Text!).ReplaceLineEndings(" ")}");
+        return string.Join('\n', texts);
+    }
+
+    private static string DelegatesOf(Approval approval) =>
+        string.Join('\n', approval.Votes.Where(vote => vote.OnBehalfOf is not null).Select(vote => $"{vote.By} for {vote.OnBehalfOf}"));
 
     /// <summary>The row of an approval whose state cannot be read. The reason says so, and what is not known is empty.</summary>
     public static string Row(UnreadableApproval approval) => Row(
         approval.Id.ToString(), approval.Title, approval.Status, null, approval.Requester, null, null, null,
         UtcJsonConverter.Text(approval.CreatedAt),
         null, null, null, "(this server version cannot read this approval)", null, null, null, null, null, null, null, null, null,
-        null, null, null, null, null, null, null, null, null, null, null, null, null);
+        null, null, null, null, null, null, null, null, null, null, null, null, null, null, null);
 
     public static string Row(params IEnumerable<string?> fields) =>
         string.Join(',', fields.Select(HiddenCharacters.Mark).Select(Field)) + "\r\n";

@@ -45,7 +45,7 @@ public sealed class AttemptPageTests(SqliteServices services)
 
         (await TextAsync(Ann, "/embed/cards/" + approval.Id)).ShouldContain("succeeded on the fourth attempt");
         (await TextAsync(Shop, "/history")).ShouldContain("Succeeded</span> on the fourth attempt");
-        (await CsvAsync()).ShouldMatch("\"succeeded\",.*,\"4\"\r\n");
+        (await CsvAsync()).ShouldMatch("\"succeeded\",.*,\"4\",\"\",\"\"\r\n");
         (await PageAsync(await AskAsync())).ShouldContain("and succeeded on the fourth attempt.");
     }
 
