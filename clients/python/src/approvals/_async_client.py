@@ -137,6 +137,8 @@ class AsyncApprovalsClient:
         comment: Optional[str] = None,
         inputs: Optional[Mapping[str, Any]] = None,
         revision: Optional[int] = None,
+        changes_requested: bool = False,
+        suggestion: Optional[Mapping[str, Any]] = None,
     ) -> Approval:
         return await self.run(
             self._client.reject,
@@ -145,6 +147,8 @@ class AsyncApprovalsClient:
             comment=comment,
             inputs=inputs,
             revision=revision,
+            changes_requested=changes_requested,
+            suggestion=suggestion,
         )
 
     async def retract_vote(self, id: str) -> Approval:

@@ -42,6 +42,8 @@ class Call(NamedTuple):
     enclosing: Optional[str] = None
     # The attempt of the action that a result belongs to.
     attempt: Optional[int] = None
+    # Ends a long poll as soon as the request has a later version.
+    known_version: Optional[int] = None
 
     @staticmethod
     def get(path: str, **query: Any) -> "Call":
@@ -179,6 +181,8 @@ class Exchange:
             headers["Idempotency-Key"] = call.key
         if call.reason_code is not None:
             headers["Approval-Reason-Code"] = call.reason_code
+        if call.known_version is not None:
+            headers["Approval-Known-Version"] = str(call.known_version)
         if call.enclosing is not None:
             headers["Enclosing-Approvals"] = call.enclosing
         if call.attempt is not None:

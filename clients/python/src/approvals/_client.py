@@ -231,8 +231,14 @@ class ApprovalsClient:
         comment: Optional[str] = None,
         inputs: Optional[Mapping[str, Any]] = None,
         revision: Optional[int] = None,
+        changes_requested: bool = False,
+        suggestion: Optional[Mapping[str, Any]] = None,
     ) -> Approval:
-        """Votes against the approval."""
+        """Votes against the approval.
+
+        `suggestion` maps JSON Pointers into the context to new values, and
+        implies `changes_requested`.
+        """
         return self._change(
             id,
             "reject",
@@ -240,6 +246,9 @@ class ApprovalsClient:
             comment=comment,
             inputs=inputs,
             revision=revision,
+            # Servers before 0.7.0 refuse the field, even if it is false.
+            changesRequested=changes_requested or bool(suggestion) or None,
+            suggestion=suggestion or None,
         )
 
     def retract_vote(self, id: str) -> Approval:

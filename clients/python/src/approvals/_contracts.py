@@ -148,8 +148,12 @@ class Decision(JsonObject):
     by: List[str]
     reason: Optional[str]
     reason_code: Optional[str]
-    """`frozen` if a hold caused the rejection, or `withdrawn` if the waiting
-    program cancelled its own request. None before server 0.6.0."""
+    """`changes-requested` if an approver asks for a changed request, `frozen`
+    if a hold caused the rejection, or `withdrawn` if the waiting program
+    cancelled its own request. None before server 0.6.0."""
+    suggestion: Optional[Dict[str, Any]]
+    """The values that an approver suggests, by JSON Pointer into the context.
+    They are not approved. To use them, create a new request."""
     inputs: Optional[Dict[str, Any]]
     at: datetime.datetime
     superseded_by: Optional[str]

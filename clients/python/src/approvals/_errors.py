@@ -27,6 +27,7 @@ class ErrorCodes:
     SUPERSEDED = "superseded"
     NOT_VERIFIED = "not-verified"
     ALREADY_VOTED = "already-voted"
+    NOT_FINAL = "not-final"
     TOO_MANY = "too-many"
     STAGE_NOT_OPEN = "stage-not-open"
     DELEGATION_REFUSED = "delegation-refused"

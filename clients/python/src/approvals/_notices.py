@@ -6,6 +6,7 @@ from typing import Set
 
 from ._contracts import Approval, Hold
 from ._errors import ApprovalsException
+from ._log_text import log_line
 
 _SILENCE = 10.0
 
@@ -33,18 +34,39 @@ _reasons = _Throttle()
 
 
 class Notices:
-    """Reports each reason for the wait of one call once."""
+    """Reports each comment, and each reason for the wait of a call, once."""
 
     def __init__(self) -> None:
         self._said: Set[str] = set()
+        self._was_pending = False
+        self._comments_seen = 0
+        self.version = 1
+        """The newest version of the request that was read."""
+
+    def report_request(self, approval: Approval) -> None:
+        """Reports what is new in a request that was just read."""
+        self.version = max(self.version, approval.get("version", 1))
+        if approval.status == "pending":
+            self._was_pending = True
+        self._report_hold(approval)
+        self.report_comments(approval)
+
+    def report_comments(self, approval: Approval) -> None:
+        """A call that never had to wait reports no comments."""
+        if not self._was_pending:
+            return
+        for comment in (approval.comments or [])[self._comments_seen :]:
+            self._comments_seen += 1
+            if comment.by != approval.requester:
+                text = f"Comment from {comment.by}: {comment.text}"
+                _log.warning("%s", log_line(text))
 
     def report_delay(self, delay: ApprovalsException) -> None:
         """Reports a response with which the server delays the action."""
         running = delay.problem.get("running", "")
         self._say(f"{delay.code}{running}", str(delay))
 
-    def report_hold(self, pending: Approval) -> None:
-        """Reports the hold of a pending request, if it has one."""
+    def _report_hold(self, pending: Approval) -> None:
         if pending.hold is not None:
             text = f"On hold {describe_hold(pending.hold)}"
             self._say(text, text)

@@ -1,6 +1,7 @@
 """The refusal of people, in contrast to that of the service."""
 
 from ._contracts import Approval
+from ._log_text import log_line
 from ._not_approved import NotApproved
 
 
@@ -17,8 +18,16 @@ class Rejected(NotApproved):
         self.approval = approval
         self.reason = approval.reason or approval.status
         """What people said, or else the cause, such as `timeout`."""
+        decision = approval.decision
+        self.reason_code = decision.reason_code if decision else None
+        """`changes-requested` if an approver asks for a changed request."""
+        self.suggestion = decision.suggestion if decision else None
+        """The values that the approver suggests, by JSON Pointer."""
 
     def __str__(self) -> str:
+        if self.reason_code == "changes-requested":
+            title = self.approval.title
+            return log_line(f"Changes requested: {title}: {self.reason}")
         return f"Rejected: {self.approval.title}: {self.reason}"
 
 

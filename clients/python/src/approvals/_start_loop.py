@@ -48,7 +48,7 @@ class StartLoop:
         """Uses what the caller already knows about the request."""
         self._needs_decision = approval.decision is None
         if self._needs_decision:
-            self._notices.report_hold(approval)
+            self._notices.report_request(approval)
 
     def run(self) -> Approval:
         while True:

@@ -171,14 +171,22 @@ class Waits:
             started = time.monotonic()
             asked = None
             try:
-                answer = self._decision(id, wait)
+                known = notices.version
+                answer = self._decision(id, wait, known)
                 if answer.body:
-                    return Approval(read(answer.body))
+                    decided = Approval(read(answer.body))
+                    notices.report_comments(decided)
+                    return decided
+                if _version_of(answer) > known:
+                    version = answer.headers.get("ETag")
+                    self._report_changes(id, [notices])
+                    if notices.version > known:
+                        continue
                 # An early answer comes from a node that is shutting down.
                 if time.monotonic() - started >= wait * 0.9 and wait:
                     if answer.headers.get("ETag") != version:
                         version = answer.headers.get("ETag")
-                        self._report_hold(id, [notices])
+                        self._report_changes(id, [notices])
                     backoff.reset()
                     continue
             except ApprovalsException as failure:
@@ -191,18 +199,21 @@ class Waits:
                 delay = max(0.0, min(delay, end - time.monotonic()))
             time.sleep(delay)
 
-    def _decision(self, id: str, wait: int) -> Answer:
+    def _decision(
+        self, id: str, wait: int, known_version: Optional[int] = None
+    ) -> Answer:
         """The body is empty while the request is pending."""
         call = Call.get(f"/api/approvals/{id}/decision", wait=wait)
+        call = call._replace(known_version=known_version)
         return self._exchange.once(call, wait + _GRACE)
 
-    def _report_hold(self, id: str, waiting: Iterable[Notices]) -> None:
+    def _report_changes(self, id: str, waiting: Iterable[Notices]) -> None:
         """A failure is ignored, because the wait does not depend on this."""
         with contextlib.suppress(ApprovalsException):
             call = Call.get(f"/api/approvals/{id}")
             approval = Approval(read(self._exchange.once(call, _GRACE).body))
             for notices in waiting:
-                notices.report_hold(approval)
+                notices.report_request(approval)
 
     def _follow(self) -> None:
         backoff = Backoff()
@@ -241,6 +252,8 @@ class Waits:
                 self._read([change.id])
             elif _HOLD_EVENTS.intersection(change.events):
                 self._held.add(change.id)
+                self._read([change.id])
+            elif "commented" in change.events:
                 self._read([change.id])
 
     def _has_ended(self) -> bool:
@@ -285,8 +298,12 @@ class Waits:
                 waiting = [one.notices for one in self._waiting[id]]
             try:
                 if is_held:
-                    self._report_hold(id, waiting)
-                body = self._decision(id, 0).body
+                    self._report_changes(id, waiting)
+                answer = self._decision(id, 0)
+                body = answer.body
+                known = min(notices.version for notices in waiting)
+                if not body and _version_of(answer) > known:
+                    self._report_changes(id, waiting)
                 decided: Any = Approval(read(body)) if body else None
                 backoff.reset()
             except ApprovalsException as failure:
@@ -313,7 +330,14 @@ class Waits:
             if isinstance(decided, Exception):
                 decision.set_exception(decided)
             else:
+                decision.notices.report_comments(decided)
                 decision.set_result(decided)
+
+
+def _version_of(pending: Answer) -> int:
+    """0 if the response names no version. A proxy can mark the tag as weak."""
+    digits = (pending.headers.get("ETag") or "").strip('W/"')
+    return int(digits) if digits.isdecimal() else 0
 
 
 def _keeps_waiting(failure: ApprovalsException) -> bool:
