@@ -16,6 +16,9 @@ public sealed class TypeScriptPackageTests(LiveService service)
     /// <summary>The test file that needs the compiled samples.</summary>
     private const string SingleFile = "single-file.test.js";
 
+    /// <summary>The test files that check what programs and models read after a rejection.</summary>
+    private static readonly string[] Feedback = ["changes.test.js", "ai-sdk.test.js", "langgraph.test.js"];
+
     [Fact]
     [Trait("Tier", "Exhaustive")]
     public Task Approval_check_passes_its_own_tests() => RunTestsAsync(["tests/check.test.js"]);
@@ -24,7 +27,12 @@ public sealed class TypeScriptPackageTests(LiveService service)
     [Trait("Tier", "Exhaustive")]
     public Task Package_passes_its_own_tests() =>
         RunTestsAsync(Directory.GetFiles(Path.Combine(TypeScriptPackage.Folder, "tests"), "*.test.js")
-            .Where(file => Path.GetFileName(file) is not (AgentRestarts or Network or SingleFile)));
+            .Where(file => Path.GetFileName(file) is not (AgentRestarts or Network or SingleFile))
+            .Where(file => !Feedback.Contains(Path.GetFileName(file))));
+
+    [Fact]
+    [Trait("Tier", "System")]
+    public Task Feedback_reaches_programs_and_models() => RunTestsAsync(Feedback.Select(file => "tests/" + file));
 
     [Fact]
     [Trait("Tier", "System")]

@@ -128,7 +128,7 @@ public sealed class TypeScriptSampleTests(LiveService service)
 
     [Theory]
     [InlineData(true, "Refunded 120 EUR to 4711.")]
-    [InlineData(false, "Rejected: too much")]
+    [InlineData(false, "Rejected: Do not repeat this call. Follow the feedback. Approver's reason: too much")]
     public async Task Agent_run_goes_on_with_the_decision(bool approves, string result)
     {
         await TypeScriptPackage.SamplesCompiledAsync();
@@ -190,7 +190,8 @@ public sealed class TypeScriptSampleTests(LiveService service)
             }
 
             (await run.ExitAsync()).ShouldBe(0, run.Output);
-            run.Output.ShouldContain("The tool said: Refunded 5 EUR to 4711. | Rejected: too much");
+            run.Output.ShouldContain("The tool said: Refunded 5 EUR to 4711. | Rejected: Do not repeat this call.");
+            run.Output.ShouldContain("Approver's reason: too much");
             File.Exists(file).ShouldBeFalse();
         }
         finally

@@ -68,10 +68,10 @@ export async function runApproved<R extends Result>(
     });
     const decisions = await stops.spend(stop, () => confirm(decided, questions));
     const responses = state.open.map(({ approvalId, toolCall }, index): ToolApprovalResponse => {
-      const { approved, reason } = decisions[index]!;
+      const { approved, reason, advice } = decisions[index]!;
       // The SDK sends a response to the provider only if it is marked as provider-executed.
       const target = toolCall.providerExecuted ? { providerExecuted: true } : {};
-      return { type: "tool-approval-response", approvalId, approved, reason, ...target };
+      return { type: "tool-approval-response", approvalId, approved, reason: advice ?? reason, ...target };
     });
     messages = responses.length > 0 ? [...state.messages, { role: "tool", content: responses }] : state.messages;
     // Because a provider runs its own tools within the call of the model, we keep no messages that approve one.

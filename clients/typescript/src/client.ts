@@ -1,8 +1,8 @@
 import { canonical, contextHash } from "./canonical-json.js";
 import { check } from "./check.js";
 import type {
-  AllowanceGrant, Approval, ApprovalChange, ApprovalStatus, AuditEntry, BatchDecision, BatchResult, CreateApproval, GrantedAllowance, HistoryQuery, PendingQuery, Principal,
-  Preview, ResultReport, Statistics, StatisticsQuery,
+  AllowanceGrant, Approval, ApprovalChange, ApprovalStatus, AuditEntry, BatchDecision, BatchResult, CreateApproval, GrantedAllowance,
+  HistoryQuery, PendingQuery, Preview, Principal, RejectOptions, ResultReport, Statistics, StatisticsQuery,
 } from "./contracts.js";
 import { changesPauseMs, changesSince, DecisionWaits } from "./decision-waits.js";
 import { enclosingIds } from "./enclosing.js";
@@ -129,8 +129,10 @@ export class ApprovalsClient {
     return this.change("POST", id, "/approve", vote);
   }
 
-  reject(id: string, reason: string, vote: { comment?: string; revision?: number } = {}): Promise<Approval> {
-    return this.change("POST", id, "/reject", { ...vote, reason });
+  reject(id: string, reason: string, vote: RejectOptions = {}): Promise<Approval> {
+    // Servers before 0.7.0 refuse the field, even if it is false.
+    const changesRequested = vote.changesRequested || vote.suggestion ? true : undefined;
+    return this.change("POST", id, "/reject", { ...vote, reason, changesRequested });
   }
 
   /** Takes the caller's vote back while its stage is open. */

@@ -133,7 +133,20 @@ export interface SourceCommit {
 }
 
 /** The part of a reason that programs can rely on. */
-export type ReasonCode = "frozen" | "withdrawn" | (string & {});
+export type ReasonCode = "changes-requested" | "frozen" | "withdrawn" | (string & {});
+
+/** New values by JSON Pointer into the context, such as `{ "/toolCall/arguments/amount": 200 }`. */
+export type Suggestion = Readonly<Record<string, string | number | boolean>>;
+
+/** The optional parts of a rejecting vote. */
+export interface RejectOptions {
+  comment?: string;
+  revision?: number;
+  /** Asks the requester for a changed request. The vote is refused unless it ends the request. */
+  changesRequested?: boolean;
+  /** Implies `changesRequested`. */
+  suggestion?: Suggestion;
+}
 
 export interface Decision {
   outcome: Exclude<ApprovalStatus, "pending">;
@@ -141,8 +154,13 @@ export interface Decision {
   cause: "votes" | "timeout" | "auto" | "cancel" | "override" | "unreachable" | "allowance" | "superseded" | (string & {});
   by: Principal[];
   reason: string | null;
-  /** `frozen`: rejected because of a hold. `withdrawn`: cancelled by the client that waited. Servers before 0.6.0 omit it. */
+  /**
+   * `changes-requested`: an approver asks for a changed request. `frozen`: rejected because of a hold. `withdrawn`: cancelled by the
+   * client that waited. Servers before 0.6.0 omit it.
+   */
   reasonCode?: ReasonCode | null;
+  /** The values that an approver suggests. They are not approved. To use them, create a new request. */
+  suggestion?: Suggestion;
   /** What the deciding voter filled in. */
   inputs: Record<string, unknown> | null;
   at: string;

@@ -1,8 +1,8 @@
 import type { Approval } from "./contracts.js";
 import { ApprovalsError } from "./errors.js";
 import type { Exchange } from "./exchange.js";
-import { FreezeWatch } from "./freeze-watch.js";
 import { pathOf } from "./paths.js";
+import { RequestWatch } from "./request-watch.js";
 import { Backoff, pause, within } from "./timing.js";
 
 /** The service holds a long poll open for so long. Some proxies end a call after a minute. */
@@ -11,7 +11,7 @@ const pollSeconds = 30;
 const graceMs = 10_000;
 
 /** The events after which a shared wait reads its approval. */
-const wakingEvents = ["decided", "held", "hold-changed"];
+const wakingEvents = ["decided", "commented", "held", "hold-changed"];
 
 /**
  * Waits for decisions. The first waits have a long poll each, because it is answered with the decision itself. All further ones share one, because
@@ -29,27 +29,37 @@ export class DecisionWaits {
     this.maxLongPolls = maxLongPolls;
   }
 
-  async run(id: string, signal: AbortSignal | undefined): Promise<Approval> {
-    if (this.polls >= this.maxLongPolls) return this.shared.run(id, signal);
+  /** @param wasPending Whether the caller has just seen the request pending. */
+  async run(id: string, signal: AbortSignal | undefined, wasPending = false): Promise<Approval> {
+    const watch = new RequestWatch(this.exchange, id, signal, wasPending);
+    const decided = await this.wait(id, watch, signal);
+    watch.printComments(decided);
+    return decided;
+  }
+
+  private async wait(id: string, watch: RequestWatch, signal: AbortSignal | undefined): Promise<Approval> {
+    if (this.polls >= this.maxLongPolls) return this.shared.run(id, watch, signal);
     this.polls++;
     try {
-      return await this.poll(id, signal);
+      return await this.poll(id, watch, signal);
     } finally {
       this.polls--;
     }
   }
 
-  private async poll(id: string, signal: AbortSignal | undefined): Promise<Approval> {
+  private async poll(id: string, watch: RequestWatch, signal: AbortSignal | undefined): Promise<Approval> {
     const backoff = new Backoff();
-    const watch = new FreezeWatch(this.exchange, id, signal);
     const path = pathOf(id, `/decision?wait=${pollSeconds}`);
     while (true) {
       const start = Date.now();
       let retryAfterMs: number | null = null;
       try {
-        const { body, headers } = await this.exchange.once<Approval>({ path, signal, limitMs: pollSeconds * 1_000 + graceMs });
+        const knownVersion = watch.version;
+        const limitMs = pollSeconds * 1_000 + graceMs;
+        const { body, headers } = await this.exchange.once<Approval>({ path, signal, limitMs, knownVersion });
         if (body) return body;
         await watch.onPending(headers);
+        if (watch.version > knownVersion) continue;
         // An early answer comes from a node that is shutting down. Another one takes the next call.
         if (Date.now() - start >= pollSeconds * 900) {
           backoff.reset();
@@ -104,9 +114,8 @@ class SharedWaits {
     this.exchange = exchange;
   }
 
-  async run(id: string, signal: AbortSignal | undefined): Promise<Approval> {
+  async run(id: string, watch: RequestWatch, signal: AbortSignal | undefined): Promise<Approval> {
     const backoff = new Backoff();
-    const watch = new FreezeWatch(this.exchange, id, signal);
     const waiter = new Waiter();
     this.join(id, waiter);
     try {

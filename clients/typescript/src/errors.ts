@@ -1,4 +1,5 @@
-import type { Approval, Problem } from "./contracts.js";
+import type { Approval, Problem, ReasonCode, Suggestion } from "./contracts.js";
+import { logLine } from "./log-text.js";
 
 /**
  * The action must not run. The request was rejected, cancelled or timed out, the approval has expired or was revoked, or the server refused
@@ -91,12 +92,22 @@ export class Rejected extends NotApproved {
   /** What people said, or else the cause, such as `timeout`. */
   override readonly reason: string;
 
+  /** `changes-requested` if an approver asks for a changed request. */
+  readonly reasonCode: ReasonCode | null;
+
+  /** The values that the approver suggests. They are not approved. */
+  readonly suggestion: Suggestion | null;
+
   constructor(approval: Approval) {
+    const { title, status, decision } = approval;
     const reason = reasonOf(approval);
-    super(`${approval.title} was ${approval.status}: ${reason}`);
+    const requestsChanges = decision?.reasonCode === "changes-requested";
+    super(requestsChanges ? logLine(`Changes requested: ${title}: ${reason}`) : `${title} was ${status}: ${reason}`);
+    this.reasonCode = decision?.reasonCode ?? null;
+    this.suggestion = decision?.suggestion ?? null;
     this.approval = approval;
     this.reason = reason;
-    hide(this, "name", "approval", "reason");
+    hide(this, "name", "approval", "reason", "reasonCode", "suggestion");
     // A decision is not a defect, so it has no stack frames. The name of this class would misdescribe a cancellation.
     this.stack = `NotApproved: ${this.message}`;
   }

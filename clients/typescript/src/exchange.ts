@@ -34,6 +34,8 @@ export interface Call {
   key?: string | undefined;
   /** Why the client cancels its request. */
   reasonCode?: "withdrawn";
+  /** Ends a long poll as soon as the request has a later version. */
+  knownVersion?: number;
   /** The IDs of the approvals whose actions make this call. */
   enclosing?: string[];
   /** The attempt of the action that a result belongs to. */
@@ -202,6 +204,8 @@ export class Exchange {
     if (!isBrowser()) {
       headers["User-Agent"] = `approvals-typescript/${version}`;
       if (call.reasonCode) headers["Approval-Reason-Code"] = call.reasonCode;
+      // In a browser, the server's CORS policy would refuse this header.
+      if (call.knownVersion && "process" in globalThis) headers["Approval-Known-Version"] = String(call.knownVersion);
       if (call.enclosing?.length) headers["Enclosing-Approvals"] = call.enclosing.join(", ");
       if (call.attempt) headers["Approval-Attempt"] = String(call.attempt);
     }

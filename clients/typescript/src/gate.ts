@@ -177,7 +177,7 @@ export class Gate {
       }
       if (asked.status === "pending") {
         onAsked(asked);
-        await loop.untilDecided(asked.id, signal);
+        await loop.untilDecided(asked.id, signal, true);
       }
       if (asking.isLater) return loop.repeat(() => this.check(asked.id, signal), signal);
       if (!asking.collects) return loop.runUnclaimed(asked, signal, asking.reportsResult);

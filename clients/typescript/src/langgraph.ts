@@ -85,8 +85,8 @@ async function resumeValues(graph: Graph, config: object, answers: [string, Answ
 
 function valueOf({ form, decisions }: Answer): unknown {
   if (form === "question") return decisions[0];
-  const responses = decisions.map(({ approved, reason }) => {
-    return approved ? { type: "approve" } : { type: "reject", message: `Rejected: ${reason}` };
+  const responses = decisions.map(({ approved, reason, advice }) => {
+    return approved ? { type: "approve" } : { type: "reject", message: `Rejected: ${advice ?? reason}` };
   });
   return form === "call" ? responses[0] : { decisions: responses };
 }

@@ -50,9 +50,9 @@ export async function runApproved<TAgent extends Agent<any, any>, TContext = und
     });
     const decisions = await stops.spend(stop, () => confirm(decided, questions));
     for (const [index, item] of interruptions.entries()) {
-      const { approved, reason } = decisions[index]!;
+      const { approved, reason, advice } = decisions[index]!;
       if (approved) result.state.approve(item);
-      else result.state.reject(item, { message: `Rejected: ${reason}` });
+      else result.state.reject(item, { message: `Rejected: ${advice ?? reason}` });
     }
     stop = undefined;
     result = await resume(result.state);

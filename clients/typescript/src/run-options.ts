@@ -1,8 +1,9 @@
 import { startLoop } from "./client.js";
-import type { Approval, CreateApproval, EffectiveStatus } from "./contracts.js";
+import type { Approval, CreateApproval, EffectiveStatus, ReasonCode, Suggestion } from "./contracts.js";
 import { ApprovalsError, type NotApproved, reasonOf, Rejected } from "./errors.js";
 import { newKey } from "./exchange.js";
 import { type AskOptions, collectsLater, type Gate, gate as usualGate } from "./gate.js";
+import { adviceOf } from "./rejection-advice.js";
 import { keyOf } from "./step.js";
 
 /** A call that a model wants to make. */
@@ -25,6 +26,12 @@ export interface Decision {
   status: Exclude<EffectiveStatus, "pending">;
   /** What people said, or else the cause, such as `timeout`. */
   reason: string;
+  /** `changes-requested` if an approver asks for a changed request. */
+  reasonCode?: ReasonCode;
+  /** The values that the approver suggests. They are not approved. */
+  suggestion?: Suggestion;
+  /** After a rejection with a reason, the text for a model: what to do, the suggested values and the feedback. */
+  advice?: string;
   /** The values that the question asked for. */
   inputs: Record<string, unknown> | null;
   /** The ID of the approval. Empty if the approval was erased, or revoked while no process was waiting for it. */
@@ -90,7 +97,10 @@ async function decisionOf(checked: Promise<Approval>): Promise<Decision> {
 }
 
 function denial({ approval, reason }: NotApproved, status: Decision["status"]): Decision {
-  return { approved: false, status, reason, inputs: approval?.decision?.inputs ?? null, id: approval?.id ?? "" };
+  const { inputs = null, reasonCode, suggestion } = approval?.decision ?? {};
+  const advice = approval && adviceOf(approval);
+  const feedback = { ...(reasonCode && { reasonCode }), ...(suggestion && { suggestion }), ...(advice && { advice }) };
+  return { approved: false, status, reason, inputs, id: approval?.id ?? "", ...feedback };
 }
 
 /** People see the exact call, and its hash is that of the context. */

@@ -57,9 +57,9 @@ export class StartLoop {
   }
 
   /** Waits for the decision, whatever it is, on the connections that all waits share. */
-  async untilDecided(id: string, signal: AbortSignal | undefined): Promise<void> {
+  async untilDecided(id: string, signal: AbortSignal | undefined, wasPending = false): Promise<void> {
     try {
-      await this.waits.run(id, signal);
+      await this.waits.run(id, signal, wasPending);
     } catch (failure) {
       // A wait reports a revocation as expiry. The call that follows distinguishes them.
       if (!(failure instanceof ApprovalsError) || failure.code !== "expired") throw failure;

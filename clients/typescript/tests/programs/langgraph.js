@@ -32,8 +32,8 @@ class FileSaver extends MemorySaver {
 const State = Annotation.Root({ amounts: Annotation(), results: Annotation({ reducer: (earlier, more) => [...earlier, ...more], default: () => [] }) });
 const graph = new StateGraph(State)
   .addNode("refund", ({ amount }) => {
-    const { approved, reason } = interrupt({ title: `Refund ${amount} EUR`, context: { amount } });
-    return { results: [approved ? `Refunded ${amount} EUR.` : `Rejected: ${reason}`] };
+    const { approved, reason, advice } = interrupt({ title: `Refund ${amount} EUR`, context: { amount } });
+    return { results: [approved ? `Refunded ${amount} EUR.` : `Rejected: ${advice ?? reason}`] };
   })
   .addConditionalEdges(START, ({ amounts }) => amounts.map((amount) => new Send("refund", { amount })))
   .addEdge("refund", END)
