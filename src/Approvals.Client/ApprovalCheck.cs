@@ -55,6 +55,8 @@ internal static class ApprovalCheck
     /// <summary>Describes a rejection or cancellation.</summary>
     public static string DescribeDecision(Approval decided)
     {
+        if (decided.Decision is { RequestsChanges: true } changes)
+            return LogText.Line($"Changes requested by {decided.ChangeRequest?.By ?? "an approver"}{Ending(changes.Reason)}");
         var reason = decided.Decision?.SupersededBy is { } newer ? $"superseded by approval {newer}." : decided.Decision?.Reason;
         return $"The request was {decided.Status.ToString().ToLowerInvariant()} ({decided.Decision?.Cause}){Ending(reason)}";
     }

@@ -245,14 +245,26 @@ public sealed class ApprovalsClient : IApprovalsClient
 
     /// <inheritdoc/>
     public Task<Approval> WaitForDecisionAsync(Guid id, CancellationToken cancellationToken = default) =>
-        waits.RunAsync(id, onHold: null, cancellationToken);
+        waits.RunAsync(id, onHold: null, comments: null, cancellationToken);
 
-    /// <summary>Like <see cref="WaitForDecisionAsync"/>, but also reports why the request is on hold.</summary>
+    /// <summary>Like <see cref="WaitForDecisionAsync"/>, but also passes on the comments that follow this state of the request.</summary>
+    internal Task<Approval> WaitWithCommentsAsync(Approval waiting, Action<Comment> onComment, CancellationToken cancellationToken) =>
+        waits.RunAsync(waiting.Id, onHold: null, new CommentWatch(waiting, onComment), cancellationToken);
+
+    /// <summary>Like <see cref="WaitForDecisionAsync"/>, but also reports holds and comments.</summary>
     internal Task<Approval> WaitAndReportAsync(Approval waiting, Action<string> report, CancellationToken cancellationToken)
     {
         Hold? last = null;
         ReportChange(waiting.Hold ?? waiting.StartHold);
-        return waits.RunUntilStartAsync(waiting.Id, ReportChange, cancellationToken);
+        if (waiting.Status == ApprovalStatus.Pending)
+        {
+            foreach (var comment in waiting.CommentsOfOthers)
+                ReportComment(comment);
+        }
+
+        return waits.RunUntilStartAsync(waiting.Id, ReportChange, new CommentWatch(waiting, ReportComment), cancellationToken);
+
+        void ReportComment(Comment comment) => report(LogText.Line($"Comment from {comment.By}: {comment.Text}"));
 
         void ReportChange(Hold? hold)
         {

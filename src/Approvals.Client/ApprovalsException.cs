@@ -10,7 +10,7 @@ namespace Approvals.Client;
 /// <param name="retryAfter">How long the server asks to wait; null when it does not ask.</param>
 /// <param name="inner">The network error; null when there was an answer.</param>
 public sealed class ApprovalsException(string message, HttpStatusCode? status, Problem? problem, TimeSpan? retryAfter, Exception? inner = null)
-    : Exception(message, inner)
+    : Exception(DescribeChanges(problem) ?? message, inner)
 {
     /// <summary>The HTTP status; null when there was no answer.</summary>
     public HttpStatusCode? Status { get; } = status;
@@ -22,6 +22,9 @@ public sealed class ApprovalsException(string message, HttpStatusCode? status, P
 
     /// <summary>The problem details of the answer (RFC 9457); null when it had none.</summary>
     public Problem? Problem { get; } = problem;
+
+    /// <summary>The decision of the request, with its reason code and suggestion; null if the response included none.</summary>
+    public Decision? Decision => Problem?.Approval?.Decision;
 
     /// <summary>How long the server asks to wait before the next attempt; null when it does not ask.</summary>
     public TimeSpan? RetryAfter { get; } = retryAfter;
@@ -37,4 +40,11 @@ public sealed class ApprovalsException(string message, HttpStatusCode? status, P
 
     /// <summary>True if the token was unavailable or refused, and the fault has not lasted too long to retry.</summary>
     internal bool IsWithinTokenGrace { get; set; }
+
+    private static string? DescribeChanges(Problem? problem)
+    {
+        if (problem is not { Code: ErrorCodes.NotApproved, Approval: { Decision.RequestsChanges: true } rejected })
+            return null;
+        return ApprovalCheck.DescribeDecision(rejected);
+    }
 }

@@ -60,6 +60,9 @@ public static class ErrorCodes
     /// <summary>409: the caller has voted already.</summary>
     public const string AlreadyVoted = "already-voted";
 
+    /// <summary>409: the vote requests changes, but would not end the request.</summary>
+    public const string NotFinal = "not-final";
+
     /// <summary>409: the approval takes no more comments, retractions, delegations or reminders.</summary>
     public const string TooMany = "too-many";
 

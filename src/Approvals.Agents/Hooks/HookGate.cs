@@ -164,8 +164,24 @@ public sealed class HookGate(string agent, HookFormat format, IApprovalApi api, 
                 : new HookAnswer(HookVerdict.Refuse, $"The tool call was denied because {page} is for a different call.");
         }
 
-        var given = approval.Decision?.Reason;
-        var reason = (given is null ? "" : $" Reason: {given}") + (CommentsOf(approval, Verdict.Reject, except: given) is { } comments ? $" {comments}" : "");
-        return new HookAnswer(HookVerdict.Refuse, $"The tool call was denied because the request was {ApprovalJson.NameOf(approval.Status)}.{reason} ({page}) Do not retry unless the user asks you to.");
+        return new HookAnswer(HookVerdict.Refuse, Denial(approval, page));
+    }
+
+    /// <summary>The approvers' words come last, so that the model cannot take them for the words of the hook.</summary>
+    private static string Denial(Approval refused, string page)
+    {
+        var decision = refused.Decision;
+        var status = ApprovalJson.NameOf(refused.Status);
+        var cause = decision is { RequestsChanges: true } ? "changes were requested" : $"the request was {status}";
+        var reason = RejectionAdvice.ReasonOf(refused);
+        var label = decision is { Outcome: ApprovalStatus.Rejected, By.Count: > 0 } ? "Approver's reason" : "Reason";
+        string?[] parts =
+        [
+            $"The tool call was denied because {cause} ({page}).",
+            RejectionAdvice.WithValues(refused) ?? "Do not retry unless the user asks you to.",
+            reason is null ? null : $"{label}: {reason}",
+            CommentsOf(refused, Verdict.Reject, except: reason),
+        ];
+        return string.Join(' ', parts.OfType<string>());
     }
 }

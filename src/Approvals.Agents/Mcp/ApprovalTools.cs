@@ -37,7 +37,8 @@ public sealed class ApprovalTools(IApprovalApi api, TimeProvider time)
 
     private static readonly Tool Wait = Define<WaitArguments>(
         "wait_for_approval", "Wait for approval", new ToolAnnotations { ReadOnlyHint = true, OpenWorldHint = true },
-        "Waits for a decision and returns the request. If waitSeconds elapses first, the status is pending and you should call this tool again. Pass the tool call you are about to "
+        "Waits for a decision and returns the request. If a comment arrives or waitSeconds elapses first, the status is pending "
+        + "and you should call this tool again. Pass the tool call you are about to "
         + "make as toolCall. Returns an error if it differs from the call you submitted.");
 
     private static readonly Tool Cancel = Define<CancelArguments>(
@@ -102,20 +103,31 @@ public sealed class ApprovalTools(IApprovalApi api, TimeProvider time)
     private async Task<ApprovalState> GetAsync(GetArguments arguments, RequestContext<CallToolRequestParams> request, CancellationToken cancellationToken) =>
         await ShowAsync(await api.GetAsync(arguments.Id, cancellationToken).ConfigureAwait(false), arguments.ToolCall, cancellationToken).ConfigureAwait(false);
 
-    private async Task<ApprovalState> WaitAsync(WaitArguments arguments, RequestContext<CallToolRequestParams> request, CancellationToken cancellationToken)
+    private async Task<ApprovalState> WaitAsync(
+        WaitArguments arguments, RequestContext<CallToolRequestParams> request, CancellationToken cancellationToken)
+    {
+        var state = await WaitForNewsAsync(arguments, request, cancellationToken).ConfigureAwait(false);
+        return state.AfterComments(arguments.CommentsSeen ?? 0);
+    }
+
+    private async Task<ApprovalState> WaitForNewsAsync(
+        WaitArguments arguments, RequestContext<CallToolRequestParams> request, CancellationToken cancellationToken)
     {
         var limit = TimeSpan.FromSeconds(Math.Clamp(arguments.WaitSeconds ?? WaitArguments.Default, 0, WaitArguments.Longest));
         // Read first, because a changed call is refused at once and not after the wait.
         var approval = await api.GetAsync(arguments.Id, cancellationToken).ConfigureAwait(false);
         var state = await ShowAsync(approval, arguments.ToolCall, cancellationToken).ConfigureAwait(false);
-        if (state.Status != "pending" || limit == TimeSpan.Zero)
+        // Without commentsSeen, earlier comments must not end the wait, or the agent would call in a tight loop.
+        var hasUnseenComments = state.CommentsSeen > arguments.CommentsSeen;
+        if (state.Status != "pending" || limit == TimeSpan.Zero || hasUnseenComments)
             return state;
         Func<ProgressNotificationValue, Task>? report = request.Params?.ProgressToken is { } token
             ? value => request.Server.NotifyProgressAsync(token, value, cancellationToken: cancellationToken)
             : null;
         try
         {
-            approval = await new WaitStrategy.Once(limit, report).WaitAsync(api, approval, time, cancellationToken).ConfigureAwait(false);
+            var wait = new WaitStrategy.Once(limit, report) { EndsOnComment = true };
+            approval = await wait.WaitAsync(api, approval, time, cancellationToken).ConfigureAwait(false);
         }
         catch (ApprovalsException lapsed) when (lapsed.Code == ErrorCodes.Expired)
         {

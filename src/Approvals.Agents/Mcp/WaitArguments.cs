@@ -20,4 +20,8 @@ internal sealed record WaitArguments
     [Description("The maximum time to wait, in seconds. Default: 45, which is below the timeout of most clients.")]
     [Range(0, Longest)]
     public int? WaitSeconds { get; init; }
+
+    [Description("The commentsSeen of the previous result, if it had one. Those comments are not returned again.")]
+    [Range(0, int.MaxValue)]
+    public int? CommentsSeen { get; init; }
 }

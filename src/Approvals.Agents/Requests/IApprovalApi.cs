@@ -33,6 +33,9 @@ public interface IApprovalApi
     /// <summary>Returns the approval as soon as it is decided, and as it is when the time is over or the service has to end the wait.</summary>
     Task<Approval> WaitAsync(Guid id, TimeSpan limit, CancellationToken cancellationToken);
 
+    /// <summary>Like <see cref="WaitAsync"/>, but also returns as soon as someone other than the requester adds a comment.</summary>
+    Task<Approval> WaitForCommentAsync(Approval pending, TimeSpan limit, CancellationToken cancellationToken);
+
     Task<Approval> CancelAsync(Guid id, string? reason, CancellationToken cancellationToken);
 
     /// <summary>Cancels a request because the program that waits for it gives up.</summary>

@@ -16,6 +16,10 @@ public abstract class WaitStrategy
     /// <summary>Whether canceling the call withdraws its request. If false, a retry of the call finds the request again.</summary>
     public abstract bool WithdrawsOnCancellation { get; }
 
+    /// <summary>Whether a request has changed without a decision or a comment for its requester, as by one of two votes.</summary>
+    public static bool IsUneventfulChange(Approval before, Approval after) =>
+        after.IsWaiting && after.Version > before.Version && after.CommentsOfOthers.Count == before.CommentsOfOthers.Count;
+
     public abstract Task<Approval> WaitAsync(IApprovalApi api, Approval pending, TimeProvider time, CancellationToken cancellationToken);
 
     /// <summary>How long a freeze or an outage may delay an approved call; null for no limit. Zero refuses the call.</summary>
@@ -25,13 +29,18 @@ public abstract class WaitStrategy
     /// <param name="report">Sends a progress notification. Null if the client did not ask for progress.</param>
     public sealed class Once(TimeSpan limit, Func<ProgressNotificationValue, Task>? report) : WaitStrategy
     {
+        /// <summary>Whether a new comment also ends the wait.</summary>
+        public bool EndsOnComment { get; init; }
+
         public override bool WithdrawsOnCancellation => false;
 
         public override TimeSpan? TimeLeft(TimeProvider time) => TimeSpan.Zero;
 
         public override Task<Approval> WaitAsync(IApprovalApi api, Approval pending, TimeProvider time, CancellationToken cancellationToken)
         {
-            var wait = api.WaitAsync(pending.Id, limit, cancellationToken);
+            var wait = EndsOnComment
+                ? api.WaitForCommentAsync(pending, limit, cancellationToken)
+                : api.WaitAsync(pending.Id, limit, cancellationToken);
             return report is null ? wait : WaitProgress.ReportAsync(wait, pending, limit, time, report, cancellationToken);
         }
     }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Approvals.Api.Commands;
 using Approvals.Application.Reading;
 using Approvals.Application.Starting;
@@ -17,6 +18,9 @@ public static class DecisionEndpoints
     public const string StatusHeader = "Approval-Status";
 
     private static readonly string[] GateStatuses = ["200", "403", "404", "409", "410", "default"];
+
+    /// <summary>Ends a long poll with 204 as soon as the pending request has a later version than this header names.</summary>
+    private const string KnownVersionHeader = "Approval-Known-Version";
 
     public static IServiceCollection AddDecisions(this IServiceCollection services) => services.AddSingleton<DecisionWait>();
 
@@ -44,7 +48,8 @@ public static class DecisionEndpoints
     private static async Task<Results<ApprovalAnswer, NoContent, Problem>> Decision(
         DecisionRequest request, DecisionWait waiting, StartCheck check)
     {
-        var seen = await waiting.ForAsync(request.Id, request.Context, request.Wait);
+        var hasVersion = int.TryParse(request.Context.Request.Headers[KnownVersionHeader], CultureInfo.InvariantCulture, out var known);
+        var seen = await waiting.ForAsync(request.Id, request.Context, request.Wait, knownVersion: hasVersion ? known : null);
         if (!seen.IsKnown)
             return Problems.NotFound;
         if (RefusalOf(seen.Decided, check, request.Context) is { } refusal)

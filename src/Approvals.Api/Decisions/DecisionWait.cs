@@ -34,15 +34,18 @@ public sealed class DecisionWait(
     private static readonly TimeSpan FreezeCheckInterval = TimeSpan.FromSeconds(1);
 
     /// <param name="isHopeless">Says that the caller has no reason to wait for this pending or frozen state.</param>
-    public async Task<DecisionWaitResult> ForAsync(Guid id, HttpContext context, TimeSpan wait, Func<Approval, bool>? isHopeless = null)
+    /// <param name="knownVersion">Ends the wait as soon as the pending request has a later version, for example after a comment.</param>
+    public async Task<DecisionWaitResult> ForAsync(
+        Guid id, HttpContext context, TimeSpan wait, Func<Approval, bool>? isHopeless = null, int? knownVersion = null)
     {
-        var seen = await WaitAsync(id, context, wait, isHopeless);
+        var seen = await WaitAsync(id, context, wait, isHopeless, knownVersion ?? int.MaxValue);
         if (seen.Decided is { } decided)
             RequesterTrace.Link(decided.Request);
         return seen;
     }
 
-    private async Task<DecisionWaitResult> WaitAsync(Guid id, HttpContext context, TimeSpan wait, Func<Approval, bool>? isHopeless)
+    private async Task<DecisionWaitResult> WaitAsync(
+        Guid id, HttpContext context, TimeSpan wait, Func<Approval, bool>? isHopeless, int knownVersion)
     {
         var aborted = context.RequestAborted;
         if (wait == TimeSpan.Zero || drain.IsEnding)
@@ -56,7 +59,7 @@ public sealed class DecisionWait(
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(aborted, timeout.Token, lifetime.Over, drain.Ending);
         try
         {
-            while (seen.IsPending)
+            while (seen.IsPending && seen.Version <= knownVersion)
                 seen = await FollowAsync(seen, await subscription.NextAsync(stop.Token), lifetime, aborted);
             if (IsFrozen(seen))
             {

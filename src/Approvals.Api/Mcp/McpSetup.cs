@@ -94,10 +94,30 @@ internal sealed class ApprovalApi(HttpContext context) : IApprovalApi
     public Task<ApprovalContract> GetAsync(Guid id, CancellationToken cancellationToken) => AnswerAsync(async () =>
         await services.GetRequiredService<IApprovalReader>().FindAsync(id, Caller, cancellationToken) ?? throw new ProblemException(Problems.NotFound));
 
-    public async Task<ApprovalContract> WaitAsync(Guid id, TimeSpan limit, CancellationToken cancellationToken)
+    public Task<ApprovalContract> WaitAsync(Guid id, TimeSpan limit, CancellationToken cancellationToken) =>
+        PollAsync(id, Shortened(limit), knownVersion: null, cancellationToken);
+
+    public async Task<ApprovalContract> WaitForCommentAsync(ApprovalContract pending, TimeSpan limit, CancellationToken cancellationToken)
     {
-        // No longer than a long poll, because proxies end a request that is silent for more than that.
-        var seen = await services.GetRequiredService<DecisionWait>().ForAsync(id, context, limit < DecisionWait.Longest ? limit : DecisionWait.Longest);
+        var time = services.GetRequiredService<TimeProvider>();
+        var startedAt = time.GetTimestamp();
+        var (known, left) = (pending, Shortened(limit));
+        while (true)
+        {
+            var latest = await PollAsync(pending.Id, left, known.Version, cancellationToken);
+            left = Shortened(limit) - time.GetElapsedTime(startedAt);
+            if (left <= TimeSpan.Zero || !WaitStrategy.IsUneventfulChange(known, latest))
+                return latest;
+            known = latest;
+        }
+    }
+
+    /// <summary>No longer than a long poll, because proxies end a request that is silent for more than that.</summary>
+    private static TimeSpan Shortened(TimeSpan limit) => limit < DecisionWait.Longest ? limit : DecisionWait.Longest;
+
+    private async Task<ApprovalContract> PollAsync(Guid id, TimeSpan limit, int? knownVersion, CancellationToken cancellationToken)
+    {
+        var seen = await services.GetRequiredService<DecisionWait>().ForAsync(id, context, limit, knownVersion: knownVersion);
         if (seen is { IsPending: true, HasExpired: true })
             return await AnswerAsync(() => throw new ProblemException(Problems.Unauthenticated));
         // The right to read may have ended during the wait.

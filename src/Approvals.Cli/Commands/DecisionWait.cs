@@ -83,7 +83,9 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Time
         var (approval, code) = await DecideAsync(initial, cancellationToken);
         if (code == ExitCodes.Expired)
             session.Terminal.Tell(ExplainLapse(approval));
-        var view = ApprovalView.Details(approval, session.PageOf(approval.Id));
+        // The wait has already printed the comments.
+        var shown = initial.Status == ApprovalStatus.Pending ? approval with { Comments = [] } : approval;
+        var view = ApprovalView.Details(shown, session.PageOf(approval.Id));
         if (audience is null)
             session.Print(parsed, view);
         else

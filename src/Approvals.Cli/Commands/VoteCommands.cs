@@ -51,6 +51,13 @@ internal static class VoteCommands
     {
         var options = new VoteOptions("The reason for rejecting. Default: the comment. If both are missing, the command prompts for a reason in a terminal.");
         var command = options.AddTo(new Command("reject", "Vote to reject a request."));
+        var changes = new Option<bool>("--request-changes")
+        {
+            Description = "Ask the requester to change the request and ask again. Your vote must be the one that ends the request.",
+        };
+        var suggest = new SuggestOption();
+        command.Options.Add(changes);
+        command.Options.Add(suggest.Option);
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var (reason, comment) = (parsed.GetValue(options.Reason), parsed.GetValue(options.Comment));
@@ -61,7 +68,13 @@ internal static class VoteCommands
             var id = await session.RequestIdAsync(parsed, parsed.GetValue(options.Id), cancellationToken);
             var client = session.Client(parsed);
             var inputs = await options.InputsAsync(parsed, id, client, cancellationToken);
-            var body = new RejectBody(reason, comment, inputs, parsed.GetValue(options.Revision));
+            var suggestion = await suggest.ReadAsync(parsed, id, client, cancellationToken);
+            var body = new RejectBody(reason, comment, inputs, parsed.GetValue(options.Revision))
+            {
+                // Servers before 0.7.0 refuse the field, even if it is false.
+                ChangesRequested = parsed.GetValue(changes) || suggestion is not null ? true : null,
+                Suggestion = suggestion,
+            };
             return Print(session, parsed, await client.RejectAsync(id, body, cancellationToken));
         });
         return command;

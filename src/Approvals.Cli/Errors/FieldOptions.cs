@@ -20,6 +20,7 @@ internal static class FieldOptions
         ("comment", "--comment"), ("reason", "--reason"), ("inputs", "--input"), ("revision", "--revision"), ("allowance.uses", "--allow"),
         ("allowance.forMs", "--allow-for"), ("allowance", "--allow"), ("allowance", "--allow-for"), ("text", "--body"),
         ("text", "--body-file"), ("to", "--to"), ("running", "--running"), ("audience", "--audience"), ("audience", "--redeem"),
+        ("suggestion", "--suggest"), ("changesRequested", "--request-changes"),
 
         // Lists
         ("q", "--query"), ("requester", "--requester"), ("approver", "--approver"), ("tag", "--tag"), ("status", "--status"),

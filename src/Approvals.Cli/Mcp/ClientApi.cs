@@ -42,13 +42,20 @@ internal sealed class ClientApi(ApprovalsClient client, Uri address) : IToolGate
     public Task<Approval> GetAsync(Guid id, CancellationToken cancellationToken) =>
         client.GetCurrentAsync(id, cancellationToken);
 
-    public async Task<Approval> WaitAsync(Guid id, TimeSpan limit, CancellationToken cancellationToken)
+    public Task<Approval> WaitAsync(Guid id, TimeSpan limit, CancellationToken cancellationToken) =>
+        WaitAsync(id, limit, end => client.WaitForDecisionAsync(id, end.Token), cancellationToken);
+
+    public Task<Approval> WaitForCommentAsync(Approval pending, TimeSpan limit, CancellationToken cancellationToken) =>
+        WaitAsync(pending.Id, limit, end => client.WaitWithCommentsAsync(pending, _ => end.Cancel(), end.Token), cancellationToken);
+
+    private async Task<Approval> WaitAsync(
+        Guid id, TimeSpan limit, Func<CancellationTokenSource, Task<Approval>> wait, CancellationToken cancellationToken)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         end.CancelAfter(limit);
         try
         {
-            return await client.WaitForDecisionAsync(id, end.Token).ConfigureAwait(false);
+            return await wait(end).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {

@@ -148,10 +148,23 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
                 $"the request is still pending at {page}. Tell the user about the hold. "
                 + $"Call the tool again with exactly the same arguments to keep waiting. {hold.Describe()}",
             { Status: "pending" } => $"the request is still pending. Call the tool again with exactly the same arguments to keep waiting. Approvers can decide at {page}",
-            { Decision.ByPeople: true } => $"{state.Status} by a person. Feedback: {WordsIn(state) ?? "none."} Do not retry with these arguments unless the approvers or the user ask you to.",
-            _ => $"{state.Status} automatically ({state.Decision?.Cause}), not by a person. Reason: {state.Decision?.Reason ?? "none given."} Do not retry with these arguments unless the user asks you to.",
+            _ => Denial(approval, state),
         };
         return refusal is null ? new Verdict(null, state) : new Verdict($"{refused}: {refusal}", state with { MayProceed = false, Next = $"{refused}: {refusal}" });
+    }
+
+    /// <summary>The approvers' words come last, so that the model cannot take them for the words of the proxy.</summary>
+    private static string Denial(Approval refused, ApprovalState state)
+    {
+        var advice = RejectionAdvice.WithValues(refused) ?? "Do not retry with these arguments unless the user asks you to.";
+        if (state.Decision is not { ByPeople: true })
+        {
+            var reason = state.Decision?.Reason ?? "none given.";
+            return $"{state.Status} automatically ({state.Decision?.Cause}), not by a person. {advice} Reason: {reason}";
+        }
+
+        var outcome = refused.Decision is { RequestsChanges: true } ? "changes requested" : state.Status;
+        return $"{outcome} by a person. {advice} Feedback: {WordsIn(state) ?? "none."}";
     }
 
     /// <summary>What people said when they decided; null: nothing.</summary>

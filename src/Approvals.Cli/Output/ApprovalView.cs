@@ -23,7 +23,7 @@ internal static class ApprovalView
         ("Hold", Format.Text((approval.Hold ?? approval.StartHold)?.Describe())),
         ("Start time", Format.Text(Format.Time(approval.NotBefore))),
         ("Start by", Format.Text(Format.Time(approval.WindowEnd))),
-        ("Decision", Format.Text(approval.Decision is { } made ? DecisionWords.Of(made) : null)),
+        ("Decision", Remarks(approval.Decision is { } made ? [DecisionWords.Of(made)] : [])),
         ("Warnings", Lines(content?.Warnings ?? [])),
         ("Changes", Lines(SourceText.Changes(content?.Changes))),
         ("Approved with", approval.Decision is { Outcome: ApprovalStatus.Approved } given ? ValuesOf(approval, given.Inputs) : null),
@@ -58,9 +58,9 @@ internal static class ApprovalView
         ("Fixed inputs", ValuesOf(approval, approval.FixedInputs)),
         ("Description", Format.Text(approval.Description)),
         ("Context", ContextOf(approval, content)),
-        ("Votes", Lines(approval.Votes.Select(VoteLine))),
+        ("Votes", Remarks(approval.Votes.Select(vote => VoteLine(vote, approval)))),
         ("Delegations", Lines(approval.Delegations.Select(delegation => $"{delegation.From} to {delegation.To}, {Format.Time(delegation.At)}{Suffix(delegation.Reason)}"))),
-        ("Comments", Lines(approval.Comments.Select(comment => $"{comment.By}, {Format.Time(comment.At)}: {comment.Text}"))),
+        ("Comments", Remarks(approval.Comments.Select(comment => $"{comment.By}, {Format.Time(comment.At)}: {comment.Text}"))),
         ("Id", new Text(approval.Id.ToString())),
         ("Page", new Text(page.ToString())));
 
@@ -209,6 +209,7 @@ internal static class ApprovalView
     {
         { Administration: true, CollectedAt: not null } => "applied",
         { IsSuperseded: true } => "superseded",
+        { Decision.RequestsChanges: true } => "changes requested",
         _ => EffectiveStatusOf(approval).ToString().ToLowerInvariant(),
     };
 
@@ -277,10 +278,11 @@ internal static class ApprovalView
 
     public static string ResetMark(string? resetBy) => resetBy is null ? "" : $" (after a password reset by {resetBy})";
 
-    private static string VoteLine(Vote vote) =>
+    private static string VoteLine(Vote vote, Approval approval) =>
         $"{vote.Verdict.ToString().ToLowerInvariant()} by {vote.By}{(vote.OnBehalfOf is { } delegator ? $" on behalf of {delegator}" : "")}, {Format.Time(vote.At)}"
         + ResetMark(vote.ResetBy)
-        + Suffix(vote.Reason) + Suffix(vote.Comment) + Suffix(vote.Inputs is { ValueKind: JsonValueKind.Object } inputs ? inputs.GetRawText() : null);
+        + Suffix(DecisionWords.ReasonOf(vote, approval)) + Suffix(vote.Comment)
+        + Suffix(vote.Inputs is { ValueKind: JsonValueKind.Object } inputs ? inputs.GetRawText() : null);
 
     private static string Suffix(string? text) => string.IsNullOrEmpty(text) || text == "{}" ? "" : ": " + text;
 
@@ -289,6 +291,9 @@ internal static class ApprovalView
     /// </summary>
     private static Text? Lines(IEnumerable<string> entries) =>
         Format.Text(string.Join('\n', entries.Select(entry => entry.Replace("\n", "\n| ", StringComparison.Ordinal))));
+
+    /// <summary>The words of approvers, which a waiting job prints to its log.</summary>
+    private static Text? Remarks(IEnumerable<string> entries) => Lines(entries.Select(LogText.WithoutCommands));
 
     private static string? DeadlineOf(Approval approval, RequestContent? content)
     {

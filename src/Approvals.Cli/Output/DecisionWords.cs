@@ -1,3 +1,4 @@
+using Approvals.Client;
 using Approvals.Client.Contracts;
 using Approvals.Common.Text;
 
@@ -7,7 +8,10 @@ namespace Approvals.Cli.Output;
 internal static class DecisionWords
 {
     public static string Of(Decision decision) =>
-        decision.Outcome + How(decision) + (string.IsNullOrEmpty(decision.Reason) ? "" : $": {decision.Reason}");
+        OutcomeOf(decision) + How(decision) + (string.IsNullOrEmpty(decision.Reason) ? "" : $": {decision.Reason}");
+
+    /// <summary>The reason to show with a vote. The decision of a request for changes already states that vote's reason.</summary>
+    public static string? ReasonOf(Vote vote, Approval approval) => ReferenceEquals(vote, approval.ChangeRequest) ? null : vote.Reason;
 
     /// <summary>Says who decided, and then what each voter wrote. A voter's text cannot start a line of the log.</summary>
     public static string Log(Approval decided)
@@ -17,8 +21,8 @@ internal static class DecisionWords
         var reason = decision.SupersededBy?.ToString() ?? decision.Reason;
         var ending = isVotersReason || string.IsNullOrEmpty(reason) ? "." : $": {reason}";
         var summary = $"The request was {decision.Outcome.ToString().ToLowerInvariant()}{How(decision)}{ending}";
-        var lines = decided.Votes.SelectMany(Remarks).Prepend(summary);
-        return string.Join(Environment.NewLine, lines.Select(line => HiddenCharacters.MarkLine(line)));
+        var lines = decided.Votes.SelectMany(vote => Remarks(vote, decided)).Prepend(decision.RequestsChanges ? Of(decision) : summary);
+        return string.Join(Environment.NewLine, lines.Select(line => LogText.WithoutCommands(HiddenCharacters.MarkLine(line))));
     }
 
     /// <summary>The voters or the cause of a decision, as a table cell.</summary>
@@ -48,6 +52,8 @@ internal static class DecisionWords
         _ => $" ({cause})",
     };
 
+    private static string OutcomeOf(Decision decision) => decision.RequestsChanges ? "Changes requested" : decision.Outcome.ToString();
+
     private static string How(Decision decision)
     {
         var by = decision.By.Count == 0 ? "" : $" by {NamesOf(decision)}";
@@ -59,9 +65,9 @@ internal static class DecisionWords
         };
     }
 
-    private static IEnumerable<string> Remarks(Vote vote)
+    private static IEnumerable<string> Remarks(Vote vote, Approval decided)
     {
-        if (!string.IsNullOrEmpty(vote.Reason))
+        if (!string.IsNullOrEmpty(ReasonOf(vote, decided)))
             yield return $"Reason from {NameOf(vote.By)}: {vote.Reason}";
         if (!string.IsNullOrEmpty(vote.Comment))
             yield return $"Comment from {NameOf(vote.By)}: {vote.Comment}";

@@ -8,6 +8,7 @@ using Approvals.Cli.Running.Ci;
 using Approvals.Cli.Service;
 using Approvals.Cli.Yaml;
 using Approvals.Client;
+using Approvals.Client.Contracts;
 using Approvals.Client.Workflows;
 using Spectre.Console;
 using YamlDotNet.Core;
@@ -151,7 +152,11 @@ internal static class WorkflowCommand
     {
         var table = Format.Table("Job", "Result", "Reason");
         foreach (var (id, job) in result.Jobs)
-            table.AddRow(Format.Cell(id), Format.Cell(job.Status.ToString().ToLowerInvariant()), Format.Cell(job.Reason));
+            table.AddRow(Format.Cell(id), Format.Cell(job.Status.ToString().ToLowerInvariant()), Format.Cell(ReasonOf(job)));
         return table;
     }
+
+    /// <summary>The progress has already shown the feedback and the values.</summary>
+    private static string? ReasonOf(JobResult job) =>
+        ApprovalOutput.Find(job)?.ReasonCode == ReasonCodes.ChangesRequested ? "Changes requested." : job.Reason;
 }

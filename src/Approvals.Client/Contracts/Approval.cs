@@ -76,6 +76,13 @@ public sealed record Approval
     /// <summary>The decision's reason code, even if an earlier version recorded the decision.</summary>
     internal string? DecisionCode => Decision is null ? null : Decision.ReasonCode ?? OlderServers.ReasonCodeOf(Decision);
 
+    /// <summary>The vote that requested changes; null for any other decision. Its reason is the feedback without the values.</summary>
+    internal Vote? ChangeRequest =>
+        Decision is { RequestsChanges: true } ? Votes.LastOrDefault(vote => vote.Verdict == Verdict.Reject) : null;
+
+    /// <summary>The comments that the requester did not write, oldest first.</summary>
+    internal IReadOnlyList<Comment> CommentsOfOthers => [.. Comments.Where(comment => comment.By != Requester)];
+
     /// <summary>The people behind the decision. If the last stage passed by silence, only the votes name them.</summary>
     internal IReadOnlyList<string> DecidedBy
     {

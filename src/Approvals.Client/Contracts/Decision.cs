@@ -23,4 +23,12 @@ public sealed record Decision(
 
     /// <summary>One of <see cref="ReasonCodes"/>; null for every other reason, and before server 0.6.0.</summary>
     public string? ReasonCode { get; init; }
+
+    /// <summary>
+    /// A JSON object that maps JSON Pointers into the context to the values that an approver suggests; null if there are none.
+    /// The values are not approved. To use them, create a new request.
+    /// </summary>
+    public JsonElement? Suggestion { get; init; }
+
+    internal bool RequestsChanges => ReasonCode == ReasonCodes.ChangesRequested;
 }

@@ -8,4 +8,7 @@ public static class ReasonCodes
 
     /// <summary>The waiting program withdrew its own request, for example because it was stopped.</summary>
     public const string Withdrawn = "withdrawn";
+
+    /// <summary>An approver rejected the request and asked for a changed one. See <see cref="Decision.Suggestion"/>.</summary>
+    public const string ChangesRequested = "changes-requested";
 }

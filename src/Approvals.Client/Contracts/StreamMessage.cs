@@ -11,11 +11,14 @@ internal sealed record StreamMessage(long? Position, string? Type = null, Guid? 
     public const string Reset = "reset";
 
     private const string Decided = "decided";
+    private const string Commented = "commented";
 
     /// <summary>The position in a form in which the service can check it, if it sends one.</summary>
     public long? Cursor { get; init; }
 
     public bool IsDecision => Type == Decided || Types?.Contains(Decided, StringComparer.Ordinal) == true;
+
+    public bool IsComment => Type == Commented || Types?.Contains(Commented, StringComparer.Ordinal) == true;
 
     /// <param name="reached">The position of this message, or of the last one that had any.</param>
     public ApprovalChange ToChange(long reached)

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Globalization;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text.Encodings.Web;
@@ -29,6 +30,9 @@ internal sealed record Call(HttpMethod Method, string Path, byte[]? Body = null,
     /// <summary>One of <see cref="Contracts.ReasonCodes"/>. It is a header, because older servers refuse unknown fields.</summary>
     public string? ReasonCode { get; init; }
 
+    /// <summary>Ends a long poll as soon as the request has a later version. Servers before 0.7.0 ignore it.</summary>
+    public int? KnownVersion { get; init; }
+
     /// <summary>The value of the header <see cref="EnclosingApprovals.Header"/>.</summary>
     public string? Enclosing { get; init; }
 
@@ -54,6 +58,8 @@ internal sealed record Call(HttpMethod Method, string Path, byte[]? Body = null,
             request.Headers.Add("Idempotency-Key", IdempotencyKey);
         if (ReasonCode is not null)
             request.Headers.Add("Approval-Reason-Code", ReasonCode);
+        if (KnownVersion is { } known)
+            request.Headers.Add("Approval-Known-Version", known.ToString(CultureInfo.InvariantCulture));
         if (Enclosing is not null)
             request.Headers.Add(EnclosingApprovals.Header, Enclosing);
         if (Body is not null)

@@ -12,22 +12,24 @@ internal sealed class DecisionWaits(HttpClient http, Exchange exchange, Approval
     private readonly StreamWaits streamWaits = new(new EventStream(http, exchange, options), exchange, options);
     private int polls;
 
-    public async Task<Approval> RunAsync(Guid id, Action<Hold?>? onHold, CancellationToken cancellationToken)
+    public async Task<Approval> RunAsync(Guid id, Action<Hold?>? onHold, CommentWatch? comments, CancellationToken cancellationToken)
     {
         using var activity = Telemetry.Source.StartActivity("approvals wait");
         activity?.SetTag(Telemetry.ApprovalId, id.ToString());
-        var decided = await WaitAsync(id, onHold, cancellationToken).ConfigureAwait(false);
+        var decided = await WaitAsync(id, onHold, comments, cancellationToken).ConfigureAwait(false);
+        comments?.Observe(decided);
         activity?.SetTag(Telemetry.Outcome, decided.Status.ToString().ToLowerInvariant());
         return decided;
     }
 
     /// <summary>Server 0.5.0 does not hold the poll for a used approval, so it is repeated until the freeze has ended.</summary>
-    public async Task<Approval> RunUntilStartAsync(Guid id, Action<Hold?>? onHold, CancellationToken cancellationToken)
+    public async Task<Approval> RunUntilStartAsync(
+        Guid id, Action<Hold?>? onHold, CommentWatch? comments, CancellationToken cancellationToken)
     {
         var backoff = new Backoff(options);
         while (true)
         {
-            var decided = await RunAsync(id, onHold, cancellationToken).ConfigureAwait(false);
+            var decided = await RunAsync(id, onHold, comments, cancellationToken).ConfigureAwait(false);
             if (decided.StartHold is null)
                 return decided;
             onHold?.Invoke(decided.StartHold);
@@ -35,26 +37,26 @@ internal sealed class DecisionWaits(HttpClient http, Exchange exchange, Approval
         }
     }
 
-    private async Task<Approval> WaitAsync(Guid id, Action<Hold?>? onHold, CancellationToken cancellationToken)
+    private async Task<Approval> WaitAsync(Guid id, Action<Hold?>? onHold, CommentWatch? comments, CancellationToken cancellationToken)
     {
         try
         {
             if (Interlocked.Increment(ref polls) <= options.MaxLongPolls)
-                return await longPoll.RunAsync(id, onHold, cancellationToken).ConfigureAwait(false);
+                return await longPoll.RunAsync(id, onHold, comments, cancellationToken).ConfigureAwait(false);
         }
         finally
         {
             Interlocked.Decrement(ref polls);
         }
 
-        return await streamWaits.RunAsync(id, onHold, cancellationToken).ConfigureAwait(false);
+        return await streamWaits.RunAsync(id, onHold, comments, cancellationToken).ConfigureAwait(false);
     }
 }
 
 /// <summary>Polls until the approval is decided. The server holds each poll open; after a failure the client waits with a growing delay.</summary>
 internal sealed class LongPoll(Exchange exchange, ApprovalsClientOptions options)
 {
-    public async Task<Approval> RunAsync(Guid id, Action<Hold?>? onHold, CancellationToken cancellationToken)
+    public async Task<Approval> RunAsync(Guid id, Action<Hold?>? onHold, CommentWatch? comments, CancellationToken cancellationToken)
     {
         var read = Call.Get($"api/approvals/{id:D}");
         var backoff = new Backoff(options);
@@ -62,12 +64,21 @@ internal sealed class LongPoll(Exchange exchange, ApprovalsClientOptions options
         {
             var seconds = Math.Clamp((int)exchange.LimitPoll(options.PollWait).TotalSeconds, 1, 60);
             var call = Call.Get(new Query($"api/approvals/{id:D}/decision").Add("wait", seconds).ToString());
+            call = call with { KnownVersion = comments?.Version };
             var startedAt = options.Time.GetTimestamp();
             TimeSpan? retryAfter = null;
             try
             {
-                if (await PollAsync(call, TimeSpan.FromSeconds(seconds), cancellationToken).ConfigureAwait(false) is { } decided)
+                var poll = await PollAsync(call, TimeSpan.FromSeconds(seconds), cancellationToken).ConfigureAwait(false);
+                if (poll.Approval is { } decided)
                     return decided;
+                if (poll.PendingVersion > call.KnownVersion)
+                {
+                    await ReadAsync().ConfigureAwait(false);
+                    if (comments?.Version > call.KnownVersion)
+                        continue;
+                }
+
                 // When the server held the call for the whole time, we poll again at once. An early 204 comes from a node that is shutting down, so
                 // we wait first.
                 if (options.Time.GetElapsedTime(startedAt) >= TimeSpan.FromSeconds(seconds) * 0.9)
@@ -75,7 +86,7 @@ internal sealed class LongPoll(Exchange exchange, ApprovalsClientOptions options
                     backoff.Reset();
                     // A poll without a decision has no body, so it cannot show a hold that began during the wait.
                     if (onHold is not null)
-                        onHold((await PollAsync(read, TimeSpan.Zero, cancellationToken).ConfigureAwait(false))?.Hold);
+                        await ReadAsync().ConfigureAwait(false);
                     continue;
                 }
             }
@@ -90,11 +101,17 @@ internal sealed class LongPoll(Exchange exchange, ApprovalsClientOptions options
 
             await Task.Delay(backoff.Next(retryAfter), options.Time, cancellationToken).ConfigureAwait(false);
         }
+
+        async Task ReadAsync()
+        {
+            var current = (await PollAsync(read, TimeSpan.Zero, cancellationToken).ConfigureAwait(false)).Approval;
+            onHold?.Invoke(current?.Hold);
+            comments?.Observe(current);
+        }
     }
 
-    /// <returns>The decided approval; null when it is still pending.</returns>
     /// <exception cref="ApprovalsException">The service refused the request, or the connection was lost.</exception>
-    private async Task<Approval?> PollAsync(Call call, TimeSpan wait, CancellationToken cancellationToken)
+    private async Task<PollResult> PollAsync(Call call, TimeSpan wait, CancellationToken cancellationToken)
     {
         using var timeout = new CancellationTokenSource(wait + options.PollGrace, options.Time);
         using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);

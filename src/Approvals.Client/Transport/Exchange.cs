@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Sockets;
@@ -84,16 +85,20 @@ internal sealed class Exchange(HttpClient http, ApprovalsClientOptions options)
     }
 
     /// <summary>Reads the answer to a request for a decision.</summary>
-    /// <returns>The decided approval; null while it is pending.</returns>
     /// <exception cref="ApprovalsException">The service refused the request, or there was no answer.</exception>
-    public async Task<Approval?> DecisionAsync(Call call, CancellationToken cancellationToken)
+    public async Task<PollResult> DecisionAsync(Call call, CancellationToken cancellationToken)
     {
         try
         {
             using var response = await SendAsync(call, cancellationToken).ConfigureAwait(false);
-            return response.StatusCode == HttpStatusCode.NoContent
-                ? null
-                : Read(await response.Content.ReadAsByteArrayAsync(cancellationToken).ConfigureAwait(false), ClientJson.Default.Approval);
+            if (response.StatusCode == HttpStatusCode.NoContent)
+            {
+                var hasVersion = int.TryParse(response.Headers.ETag?.Tag.Trim('"'), CultureInfo.InvariantCulture, out var version);
+                return new PollResult(null, hasVersion ? version : null);
+            }
+
+            var body = await response.Content.ReadAsByteArrayAsync(cancellationToken).ConfigureAwait(false);
+            return new PollResult(Read(body, ClientJson.Default.Approval), null);
         }
         catch (Exception lost) when (lost is HttpRequestException or IOException)
         {

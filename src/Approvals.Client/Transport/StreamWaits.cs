@@ -25,9 +25,9 @@ internal sealed class StreamWaits(EventStream stream, Exchange exchange, Approva
     /// <summary>The stream sends, now or after a reconnect, every event after this position. Null before its first message.</summary>
     private long? position;
 
-    public async Task<Approval> RunAsync(Guid id, Action<Hold?>? onHold, CancellationToken cancellationToken)
+    public async Task<Approval> RunAsync(Guid id, Action<Hold?>? onHold, CommentWatch? comments, CancellationToken cancellationToken)
     {
-        using var waiter = new Waiter(this, id);
+        using var waiter = new Waiter(this, id, hearsComments: comments is not null);
         var backoff = new Backoff(options);
         while (true)
         {
@@ -35,7 +35,7 @@ internal sealed class StreamWaits(EventStream stream, Exchange exchange, Approva
             await waiter.Changed.WaitAsync(TimeSpan.FromMinutes(4 + (2 * options.Jitter())), cancellationToken).ConfigureAwait(false);
             try
             {
-                if (await ReadAsync(id, cancellationToken).ConfigureAwait(false) is { } decided)
+                if (await ReadAsync(id, comments, cancellationToken).ConfigureAwait(false) is { } decided)
                     return decided;
                 backoff.Reset();
             }
@@ -50,12 +50,19 @@ internal sealed class StreamWaits(EventStream stream, Exchange exchange, Approva
     }
 
     /// <returns>The decided approval; null while it is pending.</returns>
-    private async Task<Approval?> ReadAsync(Guid id, CancellationToken cancellationToken)
+    private async Task<Approval?> ReadAsync(Guid id, CommentWatch? comments, CancellationToken cancellationToken)
     {
         await reads.WaitAsync(cancellationToken).ConfigureAwait(false);
         try
         {
-            return await exchange.DecisionAsync(Call.Get($"api/approvals/{id:D}/decision"), cancellationToken).ConfigureAwait(false);
+            var poll = await exchange.DecisionAsync(Call.Get($"api/approvals/{id:D}/decision"), cancellationToken).ConfigureAwait(false);
+            if (comments is not null && poll.PendingVersion > comments.Version)
+            {
+                var current = await exchange.DecisionAsync(Call.Get($"api/approvals/{id:D}"), cancellationToken).ConfigureAwait(false);
+                comments.Observe(current.Approval);
+            }
+
+            return poll.Approval;
         }
         finally
         {
@@ -128,8 +135,8 @@ internal sealed class StreamWaits(EventStream stream, Exchange exchange, Approva
         {
             if (message.Type == StreamMessage.Reset || (position is null && message.Position is not null))
                 WakeAll();
-            else if (message is { Id: { } id, IsDecision: true } && waiters.TryGetValue(id, out var concerned))
-                concerned.ForEach(waiter => waiter.Wake());
+            else if (message.Id is { } id && waiters.TryGetValue(id, out var concerned))
+                concerned.ForEach(waiter => waiter.Receive(message));
             position = message.Position ?? position;
         }
     }
@@ -157,10 +164,11 @@ internal sealed class StreamWaits(EventStream stream, Exchange exchange, Approva
     private sealed class Waiter : IDisposable
     {
         private readonly StreamWaits owner;
+        private readonly bool hearsComments;
 
-        public Waiter(StreamWaits owner, Guid id)
+        public Waiter(StreamWaits owner, Guid id, bool hearsComments)
         {
-            (this.owner, Id) = (owner, id);
+            (this.owner, Id, this.hearsComments) = (owner, id, hearsComments);
             owner.Join(this);
         }
 
@@ -168,6 +176,12 @@ internal sealed class StreamWaits(EventStream stream, Exchange exchange, Approva
 
         /// <summary>Released when the approval has to be read.</summary>
         public SemaphoreSlim Changed { get; } = new(0);
+
+        public void Receive(StreamMessage message)
+        {
+            if (message.IsDecision || (hearsComments && message.IsComment))
+                Wake();
+        }
 
         public void Wake()
         {

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Approvals.Client.Contracts;
 
 namespace Approvals.Client.Workflows;
@@ -19,6 +20,14 @@ public sealed record ApprovalOutput(
 
     /// <summary>The newer approval that replaced this one; null when none did.</summary>
     public Guid? SupersededBy { get; init; }
+
+    /// <summary>One of <see cref="ReasonCodes"/>; null if no code applies.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ReasonCode { get; init; }
+
+    /// <summary>The values that an approver suggests, as in <see cref="Decision.Suggestion"/>; null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public JsonElement? Suggestion { get; init; }
 
     /// <summary>The approved values of the job's <c>contextFrom</c> field, as a JSON object; null if the job has no such field.</summary>
     public JsonElement? Context { get; init; }
@@ -64,6 +73,8 @@ public sealed record ApprovalOutput(
         {
             ValidUntil = decided.ValidUntil,
             SupersededBy = decision.SupersededBy,
+            ReasonCode = decision.ReasonCode,
+            Suggestion = decision.Suggestion,
         };
     }
 }

@@ -264,6 +264,9 @@ public sealed class HookGateTests
             return approval;
         }
 
+        public Task<Approval> WaitForCommentAsync(Approval pending, TimeSpan limit, CancellationToken cancellationToken) =>
+            WaitAsync(pending.Id, limit, cancellationToken);
+
         public Task<Approval> CancelAsync(Guid id, string? reason, CancellationToken cancellationToken) => api.CancelAsync(id, reason, cancellationToken);
 
         public string PageOf(Guid id) => api.PageOf(id);

@@ -145,6 +145,9 @@ internal sealed partial class FakeApi : IApprovalApi
         return Read(id);
     }
 
+    public Task<Approval> WaitForCommentAsync(Approval pending, TimeSpan limit, CancellationToken cancellationToken) =>
+        WaitAsync(pending.Id, limit, cancellationToken);
+
     public Task<Approval> CancelAsync(Guid id, string? reason, CancellationToken cancellationToken) =>
         Task.FromResult(Cancel(id, reason, reasonCode: null));
 

@@ -266,7 +266,7 @@ public sealed class ToolGateTests
     }
 
     [Theory]
-    [InlineData("user:ann", "votes", "rejected by a person. Feedback: Use the copy.")]
+    [InlineData("user:ann", "votes", "rejected by a person. Do not repeat this call. Follow the feedback. Feedback: Use the copy.")]
     [InlineData(null, "timeout", "rejected automatically (timeout), not by a person.")]
     public async Task Agent_can_tell_a_word_of_people_from_a_rule(string? by, string cause, string expected)
     {
