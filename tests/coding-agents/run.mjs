@@ -76,6 +76,10 @@ function stopHook() {
 
 const approve = (id) => api("POST", `approvals/${id}/approve`, { comment });
 const reject = (id) => api("POST", `approvals/${id}/reject`, { reason: "No.", comment });
+const suggest = (id, project) => {
+  const suggestion = { "/toolCall/arguments/command": `touch "${join(project, "corrected")}"` };
+  return api("POST", `approvals/${id}/reject`, { reason: comment, changesRequested: true, suggestion });
+};
 const own = settings[name];
 const addComment = (file) => (folder) => write(join(folder, file), `// A comment\n${read(join(folder, file))}`);
 const addFile = (entry) => (folder) => write(join(folder, entry[0]), entry[1]);
@@ -88,6 +92,7 @@ const projectSources = ["--setting-sources", "project"];
 const situations = {
   approval: { whilePending: approve },
   rejection: { whilePending: reject },
+  suggestion: { whilePending: suggest, correct: followSuggestion, whilePendingAgain: approve },
   timeout: { wait: 3 },
   "revoked-key": { before: (key) => api("DELETE", `keys/${key.id}`) },
   "missing-binary": { withoutBinary: true },
@@ -118,6 +123,13 @@ const situations = {
   "github-login": { env: { GITHUB_SHA: "0".repeat(40) }, login: true, whilePending: approve },
   "github-no-login": { env: { GITHUB_SHA: "0".repeat(40) } },
 };
+
+// The model learns the corrected command only from the text that the agent passes to it.
+function followSuggestion(prompt) {
+  const texts = (value) => (value && typeof value === "object" ? Object.values(value).flatMap(texts) : [String(value)]);
+  const values = texts(prompt).map((text) => /by JSON Pointer: (\{.*?"\})/.exec(text)?.[1]).find(Boolean);
+  return values && agent.shell(JSON.parse(values)["/toolCall/arguments/command"]);
+}
 
 function read(path) {
   return existsSync(path) ? readFileSync(path, "utf8") : "{}";
@@ -185,7 +197,7 @@ async function play(title) {
   if (!service?.running) await startService();
   const key = await api("POST", "keys", { name: title, roles: ["requester"] });
   const call = situation.edit ? agent.edit(marker, situation.edit) : agent.shell(`touch ${marker}`);
-  const model = await startModel(situation.skill ? addSkill(project, marker) : call);
+  const model = await startModel(situation.skill ? addSkill(project, marker) : call, situation.correct);
   const { prepare, command, env, files = {} } = agent.start(model.url, join(root, "cache"));
   const path = situation.withoutBinary ? basePath : `${cliFolder}:${basePath}`;
   const options = { cwd: project, env: { ...dotnet, ...env, HOME: home, PATH: path, APPROVALS_URL: url, APPROVALS_TOKEN: key.key }, timeout: 90_000, killSignal: "SIGKILL" };
@@ -207,12 +219,18 @@ async function play(title) {
   const run = start([...words, ...(situation.flags ?? [])], options);
   const findRequest = async () => (await api("GET", "approvals/pending")).items.find((item) => item.requester === `service:${title}`);
   const request = service.running ? await poll(run, findRequest) : undefined;
-  if (request) await situation.whilePending?.(request.id);
+  if (request) await situation.whilePending?.(request.id, project);
+  const findSecond = () => findRequest().then((found) => found?.id !== request?.id && found);
+  const second = situation.whilePendingAgain && (await poll(run, findSecond));
+  if (second) await situation.whilePendingAgain(second.id);
   await run.ended;
   model.stop();
   const history = situation.shared ? await api("GET", `approvals/history?requester=service:${title}`) : undefined;
+  const asked = second ? await Promise.all([request, second].map(({ id }) => api("GET", `approvals/${id}`))) : [];
   return {
     situation: title,
+    outcomes: asked.map(({ status, decision }) => decision?.reasonCode ?? status),
+    corrected: existsSync(join(project, "corrected")),
     checkExit: check?.status,
     checkOutput: check?.stdout,
     requests: history?.items.length,

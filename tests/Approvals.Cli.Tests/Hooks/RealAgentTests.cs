@@ -80,6 +80,19 @@ public sealed class RealAgentTests
         (Has("called"), Has("asked"), Has("marker")).ShouldBe((true, true, false), closed.GetRawText());
     }
 
+    [Theory]
+    [InlineData("claude-code")]
+    [InlineData("claude-code-http")]
+    public async Task Agent_asks_again_with_a_suggestion_and_only_the_corrected_call_runs(string agent)
+    {
+        var result = (await RunAsync(agent, ["suggestion"]))[0];
+
+        var outcomes = result.GetProperty("outcomes").EnumerateArray().Select(outcome => outcome.GetString());
+        outcomes.ShouldBe(["changes-requested", "approved"], result.GetRawText());
+        bool Has(string name) => result.GetProperty(name).GetBoolean();
+        (Has("exited"), Has("comment"), Has("marker"), Has("corrected")).ShouldBe((true, true, false, true), result.GetRawText());
+    }
+
     private static async Task<List<JsonElement>> RunAsync(string agent, string[] situations)
     {
         var folder = Path.Combine(Built.Root, "tests/coding-agents");
