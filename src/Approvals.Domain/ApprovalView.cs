@@ -197,7 +197,7 @@ public sealed record ApprovalView
     /// <summary>The values that people fill in when they vote.</summary>
     public required IReadOnlyList<InputDefinition> Inputs { get; init; }
 
-    /// <summary>While the request is pending, the values that an approving vote has fixed, with null for an absent one.</summary>
+    /// <summary>While the request is pending, the values that a vote or a tool call has fixed, with null for an absent one.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public RawJson? FixedInputs { get; init; }
 

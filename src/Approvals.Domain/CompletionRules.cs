@@ -27,6 +27,7 @@ internal static class CompletionRules
         ?? DoneBefore(context, command.Outcome, Cause.Override, command.Caller)
         ?? Guard.MustMatchVersion(context, command)
         ?? Guard.MustBePending(context)
+        ?? InputRules.MustAgree(context.Approval!, command)
         ?? InputRules.MustBeValid(context.Approval!, command.Inputs, complete: false)
         ?? SignInRule.MustBeRecent(context, command)
         ?? OverrideNow(context, command);

@@ -17,4 +17,7 @@ public enum NewFeature
 
     /// <summary>Requests for changes. Older versions read them as rejections, and their entities would drop the suggestion.</summary>
     ChangeRequests,
+
+    /// <summary>Inputs that a tool call fixes. Older versions read such requests, but their entities accept any value.</summary>
+    CallArguments,
 }

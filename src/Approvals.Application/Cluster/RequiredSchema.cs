@@ -22,6 +22,8 @@ public static class RequiredSchema
         ApprovalCommand.Replace or ApprovalCommand.RevokeDelegation => NewFeature.FinalReplacements,
         ApprovalCommand.ReportResult => NewFeature.Attempts,
         ApprovalCommand.CastVote { Changes: not null } => NewFeature.ChangeRequests,
+        ApprovalCommand.Create { Request.FixesArguments: true } => NewFeature.CallArguments,
+        ApprovalCommand.CastVote { Inputs: not null } or ApprovalCommand.Override { Inputs: not null } => NewFeature.CallArguments,
         _ => null,
     };
 }

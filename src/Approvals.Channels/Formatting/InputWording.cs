@@ -5,10 +5,14 @@ using Approvals.Domain.Participants;
 
 namespace Approvals.Channels.Formatting;
 
-/// <summary>The words that pages and messages use for the inputs of earlier approvers.</summary>
+/// <summary>The words that pages and messages use for the inputs that a tool call or an earlier approver has set.</summary>
 public static class InputWording
 {
     public const string FixedHeading = "You approve these values, which an earlier approver chose";
+
+    public const string CallHeading = "You approve these values from the call";
+
+    public const string CallNote = "Answers do not change the call. If the call is wrong, request changes or reject it.";
 
     public const string AnswersHeading = "Earlier answers";
 

@@ -80,8 +80,18 @@ internal static class SlackInputs
         .Where(block => block.Text is not null)
         .ToDictionary(block => block.Key, block => block.Text!, StringComparer.Ordinal);
 
-    private static string EarlierValuesOf(VoteForm form) => string.Join(
-        '\n', [.. Titled(InputWording.FixedHeading, form.FixedLines), .. Titled(InputWording.AnswersHeading, form.AnswerLines)]);
+    private static string EarlierValuesOf(VoteForm form)
+    {
+        List<string> lines =
+        [
+            .. Titled(InputWording.CallHeading, form.CallLines),
+            .. Titled(InputWording.FixedHeading, form.FixedLines),
+            .. Titled(InputWording.AnswersHeading, form.AnswerLines),
+        ];
+        if (form.IsForCall)
+            lines.Add(InputWording.CallNote);
+        return string.Join('\n', lines);
+    }
 
     private static IEnumerable<string> Titled(string heading, IReadOnlyList<string> lines) =>
         lines.Count == 0 ? [] : lines.Select(line => SlackText.Of(line, MaxText)).Prepend(heading + ":");

@@ -82,9 +82,10 @@ internal static class VoteCommands
     /// <summary>The first approving vote fixes an omitted value as not set, whatever its default is.</summary>
     private static void WarnOfOmittedInputs(Terminal terminal, Approval approval, JsonElement? inputs)
     {
-        if (approval.FixedInputs is not null || inputs is not { } values)
+        if (inputs is not { } values)
             return;
         var omitted = approval.Inputs
+            .Where(input => approval.FixedInputs?.TryGetProperty(input.Name, out _) != true)
             .Where(input => !input.Required && values.TryGetProperty(input.Name, out var value) && value.ValueKind == JsonValueKind.Null)
             .Select(input => input.Name)
             .ToList();

@@ -8,15 +8,20 @@ namespace Approvals.Domain.Agreement;
 
 /// <summary>
 /// The input values that an approval covers. The first approving vote fixes every number, boolean and choice, and later approvers can only
-/// agree. A string is each voter's own answer.
+/// agree. A string is each voter's own answer. <see cref="CallArguments"/> are fixed before any vote.
 /// </summary>
 public static class AgreedInputs
 {
     /// <summary>The fixed values, with a JSON null for each that is absent.</summary>
-    /// <returns>Null if no approving vote stands, or if the request has no input that can be fixed.</returns>
-    public static RawJson? FixedIn(Approval approval) => Approving(approval).FirstOrDefault() is { } first
-        ? InputValues.Write(FixableIn(approval.Request), InputValues.Read(first.Inputs).ValueOf)
-        : null;
+    /// <returns>Null if neither an approving vote nor a tool call has fixed a value.</returns>
+    public static RawJson? FixedIn(Approval approval)
+    {
+        var arguments = CallArguments.FixedIn(approval.Request);
+        if (Approving(approval).FirstOrDefault() is not { } first)
+            return InputValues.Write([.. arguments.Keys], input => arguments[input]);
+        var voted = InputValues.Read(first.Inputs);
+        return InputValues.Write(FixableIn(approval.Request), input => arguments.GetValueOrDefault(input, voted.ValueOf(input)));
+    }
 
     /// <summary>The fixed values of an approved request, for its receipt and tokens.</summary>
     /// <returns>Null if there are none.</returns>
@@ -24,6 +29,9 @@ public static class AgreedInputs
     {
         var decision = approval.Decision;
         if (decision.Outcome != Outcome.Approved || !approval.Request.FixesInputs)
+            return null;
+        // A node of version 0.6.0 accepts values that differ from the call.
+        if (ConflictsWithCall(approval.Request, decision.Inputs).Count > 0)
             return null;
         // A node of version 0.3.0 accepts votes that disagree.
         var isDisputed = decision.EndsWithVotes() && ConflictsOf(approval, decision.Inputs).Count > 0;
@@ -36,9 +44,10 @@ public static class AgreedInputs
         var votes = Approving(approval).Select(vote => InputValues.Read(vote.Inputs)).ToList();
         if (votes.Count == 0)
             return DefaultsOf(approval.Request);
+        var arguments = CallArguments.FixedIn(approval.Request);
         return InputValues.WritePresent(approval.Request.Inputs, input => input.Type == InputType.Text
             ? votes.LastOrDefault(vote => IsAnswered(vote, input))?.ValueOf(input) ?? votes[^1].ValueOf(input)
-            : votes[0].ValueOf(input));
+            : arguments.GetValueOrDefault(input, votes[0].ValueOf(input)));
     }
 
     /// <summary>The strings for which a vote gave another answer than the latest earlier one.</summary>
@@ -64,14 +73,20 @@ public static class AgreedInputs
     internal static IReadOnlyList<InputDefinition> FixableIn(ApprovalRequest request) =>
         request.FixesInputs ? [.. request.Inputs.Where(input => input.Type != InputType.Text)] : [];
 
-    internal static RawJson? DefaultsOf(ApprovalRequest request) =>
-        request.FixesInputs ? InputValues.WritePresent(request.Inputs, DefaultOf) : null;
+    internal static RawJson? DefaultsOf(ApprovalRequest request)
+    {
+        if (!request.FixesInputs)
+            return null;
+        var arguments = CallArguments.FixedIn(request);
+        return InputValues.WritePresent(request.Inputs, input => arguments.GetValueOrDefault(input, DefaultOf(input)));
+    }
 
-    /// <summary>Whether a fixable value differs from its default. An input without a default never does.</summary>
+    /// <summary>Whether a value that the voter chose differs from its default. An input without a default never does.</summary>
     internal static bool ChangesDefault(ApprovalRequest request, RawJson? values)
     {
         var given = InputValues.Read(values);
         return FixableIn(request)
+            .Except(CallArguments.FixedIn(request).Keys)
             .Any(input => input.Default is not null && !JsonElement.DeepEquals(given.ValueOf(input), DefaultOf(input)));
     }
 
@@ -91,6 +106,15 @@ public static class AgreedInputs
         }
 
         return conflicts;
+    }
+
+    /// <summary>The inputs for which the tool call has another value, by the rules of <see cref="ConflictsOf"/>.</summary>
+    internal static Dictionary<InputDefinition, JsonElement> ConflictsWithCall(ApprovalRequest request, RawJson? values)
+    {
+        var given = InputValues.Read(values);
+        return CallArguments.FixedIn(request)
+            .Where(argument => given.TryGetValue(argument.Key.Name, out var value) && !JsonElement.DeepEquals(value, argument.Value))
+            .ToDictionary();
     }
 
     /// <summary>Adds the fixed values that an approving vote omits, so that they stay fixed if the first vote is retracted.</summary>

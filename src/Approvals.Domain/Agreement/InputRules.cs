@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Approvals.Domain.Inputs;
 using Approvals.Domain.Json;
 using Approvals.Domain.Participants;
@@ -28,7 +29,10 @@ internal static class InputRules
     {
         if (approval.Request.Inputs.Count == 0 && values is null)
             return null;
-        var errors = InputValidator.Validate(approval.Request.Inputs, values, complete);
+        // Nobody can answer a required choice if the call's argument is not among its choices.
+        var arguments = CallArguments.FixedIn(approval.Request);
+        var inputs = approval.Request.Inputs.Select(input => arguments.ContainsKey(input) ? input with { Required = false } : input);
+        var errors = InputValidator.Validate([.. inputs], values, complete);
         return errors.Count == 0
             ? null
             : GuardResult.Refused(RefusalCode.InvalidInputs, "One or more inputs are missing or invalid.", errors);
@@ -38,17 +42,11 @@ internal static class InputRules
     {
         if (vote.Verdict != Verdict.Approve || !approval.Request.FixesInputs || approval is Approval.Decided { Erased: true })
             return null;
-        var conflicts = AgreedInputs.ConflictsOf(approval, Completed(approval, vote));
-        if (conflicts.Count == 0)
-            return null;
-        var values = string.Join(", ", conflicts.Take(MostNamed).Select(conflict => InputValues.LineOf(conflict.Key, conflict.Value)));
-        var errors = conflicts.ToDictionary(
-            conflict => "inputs." + conflict.Key.Name,
-            conflict => new[] { $"An earlier approval fixed this value: {InputValues.TextOf(conflict.Value)}." },
-            StringComparer.Ordinal);
-        var detail = $"An earlier approval fixed other values ({values}). Approve with these values, or reject the request.";
-        return GuardResult.Refused(RefusalCode.InputsConflict, detail, errors);
+        return MustMatchCall(approval, vote.Inputs) ?? MustMatchVotes(approval, Completed(approval, vote));
     }
+
+    public static GuardResult? MustAgree(Approval approval, ApprovalCommand.Override command) =>
+        command.Outcome == Outcome.Approved ? MustMatchCall(approval, command.Inputs) : null;
 
     /// <summary>An allowance approves later requests with their defaults, in the name of the people who granted it.</summary>
     public static GuardResult? MustKeepDefaultsToAllow(Approval approval, ApprovalCommand.CastVote vote) =>
@@ -58,6 +56,32 @@ internal static class InputRules
                 "An allowance would approve later requests with the default values, but this approval changes them. "
                 + "Approve without an allowance.")
             : null;
+
+    private static GuardResult? MustMatchCall(Approval approval, RawJson? values) => RefuseConflicts(
+        AgreedInputs.ConflictsWithCall(approval.Request, values),
+        "The tool call",
+        "Answers do not change the call. Approve with these values, request changes, or reject the request.");
+
+    /// <summary>The call takes precedence over a vote with another value, which a node of version 0.6.0 can store.</summary>
+    private static GuardResult? MustMatchVotes(Approval approval, RawJson? values)
+    {
+        var arguments = CallArguments.FixedIn(approval.Request);
+        var conflicts = AgreedInputs.ConflictsOf(approval, values).Where(conflict => !arguments.ContainsKey(conflict.Key));
+        return RefuseConflicts(conflicts.ToDictionary(), "An earlier approval", "Approve with these values, or reject the request.");
+    }
+
+    /// <param name="source">The subject of the sentence that says where the fixed values come from.</param>
+    private static GuardResult? RefuseConflicts(Dictionary<InputDefinition, JsonElement> conflicts, string source, string advice)
+    {
+        if (conflicts.Count == 0)
+            return null;
+        var values = string.Join(", ", conflicts.Take(MostNamed).Select(conflict => InputValues.LineOf(conflict.Key, conflict.Value)));
+        var errors = conflicts.ToDictionary(
+            conflict => "inputs." + conflict.Key.Name,
+            conflict => new[] { $"{source} fixed this value: {InputValues.TextOf(conflict.Value)}." },
+            StringComparer.Ordinal);
+        return GuardResult.Refused(RefusalCode.InputsConflict, $"{source} fixed other values ({values}). {advice}", errors);
+    }
 
     private static RawJson? Completed(Approval approval, ApprovalCommand.CastVote vote) =>
         vote.Verdict == Verdict.Approve ? AgreedInputs.WithFixed(approval, vote.Inputs) : vote.Inputs;

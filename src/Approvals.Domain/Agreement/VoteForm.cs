@@ -17,8 +17,11 @@ public sealed class VoteForm
         Fields = [.. request.Inputs
             .Where(input => !values.ContainsKey(input.Name))
             .Select(input => answers[input] is [.., var latest] ? input with { Default = latest } : input)];
-        FixedLines = [.. request.Inputs
-            .Where(input => values.ContainsKey(input.Name))
+        var arguments = CallArguments.FixedIn(request);
+        var chosenEarlier = request.Inputs.Where(input => values.ContainsKey(input.Name) && !arguments.ContainsKey(input)).ToList();
+        IsForCall = request.Inputs.Count > 0 && CallArguments.HasCall(request);
+        CallLines = [.. arguments.Select(argument => CallLineOf(argument.Key, argument.Value))];
+        FixedLines = [.. chosenEarlier
             .Select(input => InputValues.LineOf(input, values[input.Name]) + DifferenceOf(request, input, values[input.Name]))];
         AnswerLines = [.. request.Inputs.SelectMany(input => answers[input]
             .Distinct(StringComparer.Ordinal)
@@ -26,7 +29,7 @@ public sealed class VoteForm
         Open = [.. request.Inputs
             .Where(input => !values.ContainsKey(input.Name))
             .Where(input => input.Required || input.Type != InputType.Text || (input.Default is not null && answers[input] is []))];
-        HasEarlierValues = AnswerLines.Count > 0 || request.Inputs.Any(values.Has);
+        HasEarlierValues = AnswerLines.Count > 0 || chosenEarlier.Exists(values.Has);
     }
 
     /// <summary>The fixed values. The form sends them back, so that the vote is refused if they have changed.</summary>
@@ -38,7 +41,13 @@ public sealed class VoteForm
     /// <summary>The fields that a place must show to offer Approve, because a vote without them would fix them or drop a default.</summary>
     public IReadOnlyList<InputDefinition> Open { get; }
 
-    /// <summary>One line for each fixed value.</summary>
+    /// <summary>True if the inputs belong to a tool call. The form must then say that answers do not change the call.</summary>
+    public bool IsForCall { get; }
+
+    /// <summary>One line for each value that the tool call has fixed.</summary>
+    public IReadOnlyList<string> CallLines { get; }
+
+    /// <summary>One line for each value that an earlier approver has fixed.</summary>
     public IReadOnlyList<string> FixedLines { get; }
 
     /// <summary>One line for each different answer that earlier approvers gave to a string.</summary>
@@ -48,9 +57,9 @@ public sealed class VoteForm
     public bool HasEarlierValues { get; }
 
     /// <summary>True if an approver must see the form, because there is a value to enter or to agree to.</summary>
-    public bool IsNeeded => HasEarlierValues || Open.Count > 0;
+    public bool IsNeeded => HasEarlierValues || CallLines.Count > 0 || Open.Count > 0;
 
-    /// <summary>The inputs of a vote that has no form. Such a vote is refused if an earlier approver has fixed a value.</summary>
+    /// <summary>The inputs of a vote that has no form. Such a vote is refused if a value has been fixed.</summary>
     public static RawJson? Unseen(ApprovalRequest request) => Read(request, [], null, _ => null);
 
     /// <summary>Reads a submitted form. A fixable input without a value is a JSON null, because an omitted one always agrees.</summary>
@@ -65,6 +74,10 @@ public sealed class VoteForm
         var editable = fields.Except(fixable.Where(input => shown.ContainsKey(input.Name)));
         return AgreedInputs.Merge(request, InputValues.Write(fixable, shown.ValueOf), TypedInputs.Read([.. editable], typed));
     }
+
+    private static string CallLineOf(InputDefinition input, JsonElement value) => value.ValueKind == JsonValueKind.Null
+        ? $"{input.Label ?? input.Name}: none of the choices (see the call)"
+        : InputValues.LineOf(input, value);
 
     /// <summary>The page also shows the context, so a value that replaces a member of the same name says so.</summary>
     private static string DifferenceOf(ApprovalRequest request, InputDefinition input, JsonElement value)

@@ -89,6 +89,9 @@ public static class ChainVerifier
         // Version 0.4.0 drops the form's labels when it gives a person a pseudonym. The values are then shown as they were sent.
         if (approval.Request.Form is null)
             given = given with { Request = given.Request with { Form = null } };
+        // Version 0.6.0 forgets that a tool call fixes inputs when it gives a person a pseudonym.
+        if (!approval.Request.FixesArguments && rows.Exists(row => row.Type == EventTypes.Pseudonymized))
+            given = given with { Request = given.Request with { FixesArguments = false } };
         // Version 0.4.0 also drops the sign-ins of earlier votes when it changes a request. It never handles a policy that requires them.
         if (given.Request.MaxSignInAgeMs is null && given.Votes.Count == approval.Votes.Count)
         {

@@ -207,6 +207,10 @@ public sealed record ApprovalRequest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool FixesInputs { get; init; }
 
+    /// <summary>True if the arguments of the request's tool call fix at least one input. Versions before 0.7.0 never set it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool FixesArguments { get; init; }
+
     /// <summary>How urgent the approval is.</summary>
     public Priority Priority { get; init; } = Priority.Normal;
 

@@ -32,7 +32,7 @@ public sealed record ErrorKind(string Code, int Status, string Title)
     public static readonly ErrorKind AlreadyRedeemed = new("already-redeemed", 409, "The approval has already been redeemed");
     public static readonly ErrorKind AlreadyReported = new("already-reported", 409, "A result has already been reported");
     public static readonly ErrorKind ContextMismatch = new("context-mismatch", 409, "The context does not match what was approved");
-    public static readonly ErrorKind InputsConflict = new("inputs-conflict", 409, "An earlier approval fixed other input values");
+    public static readonly ErrorKind InputsConflict = new("inputs-conflict", 409, "The inputs are fixed to other values");
     public static readonly ErrorKind NameTaken = new("name-taken", 409, "The name belongs to another user");
     public static readonly ErrorKind ChangeRefused = new("change-refused", 409, "The person or group cannot be changed this way");
     public static readonly ErrorKind ExpiredByKey = new("expired", 409, "The approval for this Idempotency-Key has expired");

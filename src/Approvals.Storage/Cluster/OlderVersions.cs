@@ -18,6 +18,7 @@ internal sealed class OlderVersions(SqlDatabase database, ILogger<OlderVersions>
         [NewFeature.Attempts] = 57,
         [NewFeature.FinalReplacements] = 57,
         [NewFeature.ChangeRequests] = 57,
+        [NewFeature.CallArguments] = 57,
     };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)

@@ -32,6 +32,8 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
     /// <inheritdoc cref="AvailableActions.WhyOnlyReject"/>
     public string? WhyOnlyReject { get; init; }
 
+    public bool CanRequestChanges { get; init; }
+
     /// <summary>Whether the page shows the form to decide.</summary>
     public bool ShowsForm { get; init; }
 
@@ -91,6 +93,7 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
             Warning = approve.Warning,
             Consequence = approve.IsOpen ? Sentence.Of($"{OutcomePreview.Of(approve, view)}{deadline}") : null,
             WhyOnlyReject = actions.WhyOnlyReject,
+            CanRequestChanges = actions.RequestChanges.IsOpen,
         };
     }
 

@@ -34,10 +34,18 @@ public sealed record BatchItem(ApprovalView View, string Ticket, string? Warning
     public bool IsIncluded => View.Status == ApprovalStatus.Pending && Obstacle is null;
 
     /// <summary>Why somebody cannot approve this request together with others; null when they can.</summary>
-    public static string? ObstacleOf(Approval approval) =>
-        approval.Request.Inputs.Where(input => input.Required).Select(input => input.Label ?? input.Name).ToList() is { Count: > 0 } names ? $"Requires {string.Join(", ", names)}. Review this request individually."
-        : new VoteForm(approval).HasEarlierValues ? "An earlier approver entered values. Review this request individually."
-        : new VoteForm(approval).IsNeeded ? "Has values to choose. Review this request individually."
-        : approval.Request.RequireComment ? "Requires a comment. Review this request individually."
-        : null;
+    public static string? ObstacleOf(Approval approval)
+    {
+        var form = new VoteForm(approval);
+        if (form.CallLines.Count > 0)
+            return $"The call fixes values ({string.Join("; ", form.CallLines)}). Review this request individually.";
+        var required = approval.Request.Inputs.Where(input => input.Required).Select(input => input.Label ?? input.Name).ToList();
+        if (required.Count > 0)
+            return $"Requires {string.Join(", ", required)}. Review this request individually.";
+        if (form.HasEarlierValues)
+            return "An earlier approver entered values. Review this request individually.";
+        if (form.IsNeeded)
+            return "Has values to choose. Review this request individually.";
+        return approval.Request.RequireComment ? "Requires a comment. Review this request individually." : null;
+    }
 }

@@ -640,6 +640,23 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         (await approval.Decided(Ci)).Decision.GetProperty("inputs").GetRawText().ShouldBe("""{"amount":200}""");
     }
 
+    [Fact]
+    public async Task Slack_dialog_shows_the_argument_of_a_call_as_a_fact()
+    {
+        var approval = await AskAsync($$"""
+            {"title":"Refund","approvers":["user:{{ann.Email}}"],"inputs":[{"name":"amount","type":"number","default":"200"}],
+             "context":{"toolCall":{"name":"refund","arguments":{"amount":500} } } }
+            """);
+        await PressAsync("approve", approval, await PostAsync(approval), ann);
+        await Eventually.Async(() => ViewsOf(approval).Any());
+        var view = ViewsOf(approval).Single();
+
+        view.ToString().ShouldMatch("amount: 500.*Answers do not change the call");
+        FilledIn(view).ShouldBeEmpty();
+        await SubmitAsync(view, ann, "");
+        (await approval.Decided(Ci)).Decision.GetProperty("inputs").GetRawText().ShouldBe("""{"amount":500}""");
+    }
+
     [Theory]
     [InlineData(70, "\"approve\"")]
     [InlineData(75, "the full text of the inputs")]

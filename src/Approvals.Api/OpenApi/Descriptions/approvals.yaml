@@ -53,7 +53,7 @@ ApprovalView:
       How recently a person must have signed in to approve, delegate or approve by override, in milliseconds. Absent if there is no limit.
     inputs: The fields that approvers fill in when they approve. The approved values are in `decision.inputs`.
     fixedInputs: >-
-      The `number`, `boolean` and `choice` values that the first approving vote fixed, by input name. An input that was left empty is null.
+      The `number`, `boolean` and `choice` values that a vote or a tool call fixed, by input name. An input that was left empty is null.
       Absent if nothing is fixed, and after the decision.
     votes: The votes from all stages, excluding retracted votes.
     delegations: The delegations of votes, excluding revoked delegations.

@@ -288,8 +288,8 @@
       // A map, because the requester names the inputs, and a plain object already has members such as __proto__.
       // It starts with the fixed values that the card shows, or else with nulls, so that the vote never agrees to a value unseen.
       const form = this.place.querySelector("form");
-      const shown = form.elements.namedItem("fixed")?.value ?? form.dataset.unset ?? "{}";
-      const values = new Map(Object.entries(JSON.parse(shown)));
+      const shown = [form.dataset.unset, form.elements.namedItem("fixed")?.value];
+      const values = new Map(shown.flatMap((json) => Object.entries(JSON.parse(json ?? "{}"))));
       for (const field of this.place.querySelectorAll("[data-input]")) {
         if (field.type === "radio" && !field.checked) continue;
         const value = field.type === "checkbox" ? field.checked : field.type === "radio" ? field.value === "true" : field.value;
