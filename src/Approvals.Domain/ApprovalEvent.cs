@@ -114,7 +114,12 @@ public abstract record ApprovalEvent
     public sealed record DelegationRevoked(Principal From, Principal To) : ApprovalEvent;
 
     /// <summary>A person added a comment.</summary>
-    public sealed record Commented(Principal By, string Text) : ApprovalEvent;
+    public sealed record Commented(Principal By, string Text) : ApprovalEvent
+    {
+        /// <summary>True if the author could vote in the open or a later stage. Null before 0.7.0.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public bool? CouldVote { get; init; }
+    }
 
     /// <summary>The principals whose votes are missing were reminded.</summary>
     /// <param name="Marks">How many of the request's reminders count as sent after this one.</param>

@@ -41,7 +41,7 @@ public static class Evolver
             ApprovalEvent.DelegationRevoked revoked => EndDelegation(Known(approval), revoked.From, recorded.At),
             ApprovalEvent.Commented commented => Known(approval) with
             {
-                Comments = [.. approval!.Comments, new Comment(commented.By, commented.Text, recorded.Channel ?? default, recorded.At)],
+                Comments = [.. approval!.Comments, CommentOf(commented, recorded)],
             },
             ApprovalEvent.Reminded reminded => Known(approval) with
             {
@@ -117,6 +117,9 @@ public static class Evolver
         UpdatedAt = recorded.At,
         HeadHash = "",
     };
+
+    private static Comment CommentOf(ApprovalEvent.Commented commented, RecordedEvent recorded) =>
+        new(commented.By, commented.Text, recorded.Channel ?? default, recorded.At) { CouldVote = commented.CouldVote };
 
     private static Delegation DelegationOf(ApprovalEvent.Delegated delegated, RecordedEvent recorded) =>
         new(delegated.From, delegated.To, delegated.Reason, delegated.Principals)

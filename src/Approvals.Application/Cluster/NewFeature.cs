@@ -20,4 +20,7 @@ public enum NewFeature
 
     /// <summary>Inputs that a tool call fixes. Older versions read such requests, but their entities accept any value.</summary>
     CallArguments,
+
+    /// <summary>Whether a comment's author could vote. Older versions read such comments, but their entities do not record it.</summary>
+    CommenterRights,
 }

@@ -24,6 +24,7 @@ public static class RequiredSchema
         ApprovalCommand.CastVote { Changes: not null } => NewFeature.ChangeRequests,
         ApprovalCommand.Create { Request.FixesArguments: true } => NewFeature.CallArguments,
         ApprovalCommand.CastVote { Inputs: not null } or ApprovalCommand.Override { Inputs: not null } => NewFeature.CallArguments,
+        ApprovalCommand.AddComment => NewFeature.CommenterRights,
         _ => null,
     };
 }

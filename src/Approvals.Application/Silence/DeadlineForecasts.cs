@@ -1,4 +1,5 @@
 using Approvals.Application.Journal;
+using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Silence;
 
@@ -8,11 +9,30 @@ namespace Approvals.Application.Silence;
 public sealed class DeadlineForecasts(SilenceEvidenceReader evidence)
 {
     /// <returns>Null if the request does not approve on timeout, or if the evidence cannot be read.</returns>
-    public async Task<SilenceOutcome?> FindAsync(Approval approval, CancellationToken cancellationToken)
+    public Task<SilenceOutcome?> FindAsync(Approval approval, CancellationToken cancellationToken) =>
+        TryAsync(() => evidence.ForecastAsync(approval, cancellationToken));
+
+    /// <summary>Stops at the first failure, so that a list does not wait for an unavailable database once per row.</summary>
+    /// <param name="reader">Reads the comments, which lists leave out.</param>
+    public async Task<IReadOnlyDictionary<Guid, SilenceOutcome>> FindAllAsync(
+        IEnumerable<Approval> approvals, IApprovalReader reader, CancellationToken cancellationToken)
+    {
+        var forecasts = new Dictionary<Guid, SilenceOutcome>();
+        foreach (var approval in approvals.Where(SilenceRule.AppliesTo))
+        {
+            if (await TryAsync(() => ForecastWithCommentsAsync(approval, reader, cancellationToken)) is not { } forecast)
+                break;
+            forecasts[approval.Id] = forecast;
+        }
+
+        return forecasts;
+    }
+
+    private static async Task<SilenceOutcome?> TryAsync(Func<Task<SilenceOutcome?>> read)
     {
         try
         {
-            return await evidence.ForecastAsync(approval, cancellationToken);
+            return await read();
         }
         catch (Exception fault) when (fault is JournalException or TimeoutException)
         {
@@ -20,18 +40,11 @@ public sealed class DeadlineForecasts(SilenceEvidenceReader evidence)
         }
     }
 
-    /// <summary>Stops at the first failure, so that a list does not wait for an unavailable database once per row.</summary>
-    public async Task<IReadOnlyDictionary<Guid, SilenceOutcome>> FindAllAsync(
-        IEnumerable<Approval> approvals, CancellationToken cancellationToken)
+    private async Task<SilenceOutcome?> ForecastWithCommentsAsync(
+        Approval listed, IApprovalReader reader, CancellationToken cancellationToken)
     {
-        var forecasts = new Dictionary<Guid, SilenceOutcome>();
-        foreach (var approval in approvals.Where(SilenceRule.AppliesTo))
-        {
-            if (await FindAsync(approval, cancellationToken) is not { } forecast)
-                break;
-            forecasts[approval.Id] = forecast;
-        }
-
-        return forecasts;
+        var mayHaveComments = listed.Version > 1;
+        var stored = mayHaveComments ? await reader.FindAsync(listed.Id, cancellationToken) : null;
+        return await evidence.ForecastAsync(listed with { Comments = stored?.Comments ?? [] }, cancellationToken);
     }
 }

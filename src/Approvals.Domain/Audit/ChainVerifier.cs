@@ -107,6 +107,9 @@ public static class ChainVerifier
             different.Add("policy");
         if (SuggestionOf(approval) is { } suggestion && suggestion != SuggestionOf(given))
             different.Add("suggestion");
+        // Version 0.6.0 drops this member from earlier comments when it stores a comment.
+        if (approval.Comments.Zip(given.Comments).Any(pair => pair.First.CouldVote is { } stored && stored != pair.Second.CouldVote))
+            different.Add("voting rights of commenters");
         if (!(approval.Request.Form ?? []).SequenceEqual(given.Request.Form ?? []))
             different.Add("form");
         if (different.Count == 0 && ReadinessOf(approval) != ReadinessOf(given))

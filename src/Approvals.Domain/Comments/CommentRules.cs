@@ -1,5 +1,6 @@
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Voting;
 
 namespace Approvals.Domain.Comments;
 
@@ -16,7 +17,7 @@ internal static class CommentRules
         ?? Guard.MustMatchVersion(context, command)
         ?? NotErased(context)
         ?? Limits.Reached(context.Approval!.Comments.Count, Limits.Comments, "comments")
-        ?? context.Accept(command, command.Caller, new ApprovalEvent.Commented(context.Approval!.NameOf(command.Caller), command.Text));
+        ?? context.Accept(command, command.Caller, EventOf(context.Approval!, command));
 
     public static GuardResult Remind(DecisionContext context, ApprovalCommand.Remind command) =>
         Guard.MustBeVisible(context, command.Caller)
@@ -27,6 +28,9 @@ internal static class CommentRules
         ?? WasJustReminded(context)
         ?? Limits.Reached(context.Approval!.Nudges, Limits.Nudges, "manual reminders")
         ?? context.Accept(command, command.Caller, Reminder(context.Approval!));
+
+    private static ApprovalEvent.Commented EventOf(Approval approval, ApprovalCommand.AddComment command) =>
+        new(approval.NameOf(command.Caller), command.Text) { CouldVote = VoteRules.MayVoteNowOrLater(approval, command.Caller) };
 
     private static GuardResult? MayComment(DecisionContext context, Caller caller) =>
         caller.Is(Roles.Approver | Roles.Operator) || context.Approval!.IsRequester(caller) || IsAdminApprover(context.Approval!, caller)

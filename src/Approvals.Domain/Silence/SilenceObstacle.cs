@@ -19,4 +19,7 @@ public enum SilenceObstacle
     NoEvidence,
 
     StartTime,
+
+    /// <summary>A person who could vote has commented, and has not approved.</summary>
+    Comment,
 }

@@ -30,6 +30,7 @@ public sealed record SilenceOutcome(SilenceObstacle? Obstacle)
         SilenceObstacle.MandatoryStage => "a mandatory stage is incomplete",
         SilenceObstacle.StartTime => "a request with a start time needs votes",
         SilenceObstacle.Rejection => "an approver has rejected it",
+        SilenceObstacle.Comment => "an approver has commented without approving",
         SilenceObstacle.TooLittleTime => "its stage opened too close to the deadline",
         SilenceObstacle.TooFewApprovers => $"too few approvers {verb} able to vote near the deadline ({Shortage()})",
         SilenceObstacle.Outage => "the server was unavailable near the deadline",

@@ -1,3 +1,4 @@
+using Approvals.Domain.Comments;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Requests;
 
@@ -5,7 +6,7 @@ namespace Approvals.Domain.Silence;
 
 /// <summary>
 /// The only answer to "does silence pass this stage?". Silent approvers count as approving. The stage passes if that completes it, nobody
-/// has rejected, and the server has been able to store votes throughout the final period.
+/// has rejected, no approver has commented without approving, and the server has been able to store votes throughout the final period.
 /// </summary>
 public static class SilenceRule
 {
@@ -27,11 +28,13 @@ public static class SilenceRule
     }
 
     /// <summary>Before the deadline, the result is what would happen if nothing changed.</summary>
-    /// <param name="approval">A request to which the rule applies.</param>
+    /// <param name="approval">A request to which the rule applies, with its comments.</param>
     public static SilenceOutcome Evaluate(Approval approval, SilenceEvidence? evidence, DateTimeOffset now)
     {
         if (approval.Votes.Any(vote => vote.Verdict == Verdict.Reject))
             return new SilenceOutcome(SilenceObstacle.Rejection);
+        if (approval.Comments.Any(comment => BreaksSilence(approval, comment)))
+            return new SilenceOutcome(SilenceObstacle.Comment);
         if (evidence is null)
             return new SilenceOutcome(SilenceObstacle.NoEvidence);
         if (evidence.MayHaveLostVotes)
@@ -47,6 +50,16 @@ public static class SilenceRule
             return new SilenceOutcome(SilenceObstacle.Outage);
         var hasNextStage = approval.Stage + 1 < approval.Request.Stages.Count;
         return new SilenceOutcome(Obstacle: null) { OpensNextStage = hasNextStage };
+    }
+
+    /// <summary>True if no stage can pass by silence until the comment's author approves.</summary>
+    public static bool BreaksSilence(Approval approval, Comment comment)
+    {
+        if (approval.Request.TimeoutAction != TimeoutAction.Approve)
+            return false;
+        // If an older version has left the author's right unknown, only those who certainly cannot vote are ignored.
+        var couldVote = comment.CouldVote ?? !approval.Request.KeepsFromDeciding(comment.By);
+        return couldVote && approval.VoteOf(comment.By)?.Verdict != Verdict.Approve;
     }
 
     /// <summary>How many approvals all stages can need together. A rule with that many silent approvers never runs out of them.</summary>

@@ -34,6 +34,18 @@ internal static class VoteRules
         return MayVote(context, new ApprovalCommand.CastVote(caller, Verdict.Approve), right) is null;
     }
 
+    /// <summary>True if the caller could reject in the open or a later stage, if necessary after retracting a vote.</summary>
+    public static bool MayVoteNowOrLater(Approval approval, Caller caller)
+    {
+        var right = VotingRight.Of(approval, caller);
+        var stages = Enumerable.Range(approval.Stage, approval.RemainingStages.Count());
+        if (approval is not Approval.Pending || !stages.Any(stage => right.CountsIn(approval, stage)))
+            return false;
+        var context = new DecisionContext(approval.Id, approval, approval.UpdatedAt, Guid.Empty);
+        var refusal = MayVote(context, new ApprovalCommand.CastVote(caller, Verdict.Reject), right)?.Refusal;
+        return refusal?.Code is null or RefusalCode.StageNotOpen or RefusalCode.AlreadyVoted;
+    }
+
     public static GuardResult Retract(DecisionContext context, ApprovalCommand.RetractVote command) =>
         Guard.MustBeVisible(context, command.Caller)
         ?? Guard.Replay(context, command)

@@ -19,6 +19,7 @@ internal sealed class OlderVersions(SqlDatabase database, ILogger<OlderVersions>
         [NewFeature.FinalReplacements] = 57,
         [NewFeature.ChangeRequests] = 57,
         [NewFeature.CallArguments] = 57,
+        [NewFeature.CommenterRights] = 57,
     };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)

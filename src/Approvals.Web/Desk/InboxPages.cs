@@ -99,7 +99,8 @@ internal static class InboxPages
     }
 
     private static Task<IReadOnlyDictionary<Guid, SilenceOutcome>> ForecastsAsync(HttpContext context, IEnumerable<Approval> approvals) =>
-        context.RequestServices.GetRequiredService<DeadlineForecasts>().FindAllAsync(approvals, context.RequestAborted);
+        context.RequestServices.GetRequiredService<DeadlineForecasts>()
+            .FindAllAsync(approvals, context.RequestServices.GetRequiredService<IApprovalReader>(), context.RequestAborted);
 
     private static async Task<IReadOnlyList<Guid>> UnreadAsync(HttpContext context, ApprovalList list) => list.Items.Count == 0
         ? []

@@ -236,6 +236,9 @@ public sealed class ChainTests
         ChainVerifier.ApprovalFault(rows, approval with { Decision = approval.Decision with { Reason = "Never said" } }).ShouldBe(Different("decision"));
         ChainVerifier.ApprovalFault(rows, approval with { EscalationLevel = 1, Comments = [] }).ShouldBe(Different("comments, escalation level"));
         ChainVerifier.ApprovalFault(rows, approval with { Request = approval.Request with { AutoApprove = new Condition { Path = "amount" } } }).ShouldBe(Different("policy"));
+        ChainVerifier.ApprovalFault(rows, approval with { Comments = [approval.Comments[0] with { CouldVote = null }] }).ShouldBeNull();
+        ChainVerifier.ApprovalFault(rows, approval with { Comments = [approval.Comments[0] with { CouldVote = false }] })
+            .ShouldBe(Different("voting rights of commenters"));
         var relabeled = approval.Request with { Form = [new FieldFormat("/amount", HighlightKind.Money) { Currency = "JPY" }] };
         ChainVerifier.ApprovalFault(rows, approval with { Request = relabeled }).ShouldBe(Different("form"));
 

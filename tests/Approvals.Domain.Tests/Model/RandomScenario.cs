@@ -36,7 +36,7 @@ internal sealed record RandomScenario(ReferencePolicy Plan, IReadOnlyList<ModelA
         var (xaver, yara) = (Principal.User("xaver"), Principal.User("yara"));
         IEnumerable<ApprovalEvent> events =
         [
-            .. Enumerable.Range(0, Limits.Comments - 1).Select(_ => new ApprovalEvent.Commented(xaver, "-")),
+            .. Enumerable.Range(0, Limits.Comments - 1).Select(_ => new ApprovalEvent.Commented(xaver, "-") { CouldVote = false }),
             .. Enumerable.Range(0, Limits.Retractions - 1).SelectMany(_ => new ApprovalEvent[]
             {
                 new ApprovalEvent.VoteCast(xaver, null, Verdict.Approve) { Stage = 0, Principals = [], Delegators = [] }, new ApprovalEvent.VoteRetracted(xaver, 0),

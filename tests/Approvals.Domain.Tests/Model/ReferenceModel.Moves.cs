@@ -140,7 +140,7 @@ internal sealed partial class ReferenceModel
         return null;
     }
 
-    private RefusalCode? Comment(ModelAction move, string me)
+    private RefusalCode? Comment(ModelAction move, string me, HashSet<string> names)
     {
         if (!HasRole(me, Roles.Approver) && me != RandomScenario.Operator)
             return RefusalCode.Forbidden;
@@ -151,6 +151,8 @@ internal sealed partial class ReferenceModel
         if (comments == 200)
             return RefusalCode.TooMany;
         comments++;
+        if (CanVoteNowOrLater(me, names))
+            commenters.Add(me);
         Version++;
         return null;
     }

@@ -11,6 +11,9 @@ internal sealed partial class ReferenceModel
     /// <summary>After each command, the names as which each person could have voted.</summary>
     private readonly List<(long At, Dictionary<string, HashSet<string>> Names)> rights = [];
 
+    /// <summary>The people who could vote when they commented.</summary>
+    private readonly HashSet<string> commenters = [];
+
     private readonly List<long> timesOfLevels = [];
     private SilenceChoices chosen = new(HasPassed: false, IsAlreadyCounted: false, []);
     private long openedAt;
@@ -42,7 +45,8 @@ internal sealed partial class ReferenceModel
         var silent = period[0].Keys.Except(votes.Keys).Where(person => period.TrueForAll(names => names.ContainsKey(person))).ToList();
         var joined = plan.Escalation.Where((_, level) => level < Level && timesOfLevels[level] <= start).SelectMany(level => level.To);
         var isStable = !hasEarlyLevel && period.TrueForAll(names => HaveSameRights(names, period[0]));
-        var mayPass = canPass && votes.Values.All(vote => vote.Approve) && Completes(silent.Except(neededEarlier));
+        var isUnopposed = votes.Values.All(vote => vote.Approve) && commenters.All(votes.ContainsKey);
+        var mayPass = canPass && isUnopposed && Completes(silent.Except(neededEarlier));
         var mustPass = mayPass && isStable && Completes(silent.Where(person => !CanHaveCounted(person)));
         if (!mustPass && !(mayPass && chosen.HasPassed))
         {
@@ -72,6 +76,14 @@ internal sealed partial class ReferenceModel
                 : rule.IsAnyone || rule.From.Concat(joined).Any(name => names.Contains(name.Text)))));
             return MostFilledPlaces([.. approvals, .. people.Select(NamesThroughout)], [.. places]) == rules.Sum(rule => rule.Min);
         }
+    }
+
+    private bool CanVoteNowOrLater(string person, HashSet<string> names)
+    {
+        var isExcluded = person == RandomScenario.Requester && !plan.SelfApproval;
+        if (!HasRole(person, Roles.Approver) || isExcluded || activeDelegations.ContainsKey(person))
+            return false;
+        return Enumerable.Range(Stage, plan.Stages.Count - Stage).Any(stage => CountsIn(stage, PrincipalsOf(person, names)));
     }
 
     private static bool HaveSameRights(Dictionary<string, HashSet<string>> left, Dictionary<string, HashSet<string>> right) =>

@@ -81,7 +81,7 @@ internal sealed partial class ReferenceModel(RandomScenario scenario)
             ModelActionKind.Retract => Retract(move, me, names),
             ModelActionKind.Delegate => Delegate(move, me, names),
             ModelActionKind.RevokeDelegation => RevokeDelegation(move, me),
-            ModelActionKind.Comment => Comment(move, me),
+            ModelActionKind.Comment => Comment(move, me, names),
             ModelActionKind.Remind => Remind(move, me),
             ModelActionKind.Cancel => Complete(move, me, "cancelled", "cancel", me == RandomScenario.Operator || me == RandomScenario.Requester ? null : RefusalCode.Forbidden),
             ModelActionKind.Override => Complete(move, me, move.To % 2 == 0 ? "approved" : "rejected", "override", HasRole(me, Roles.Operator) ? null : RefusalCode.Forbidden),

@@ -86,7 +86,7 @@ public sealed class SilentVoterTests
 
         var scenario = Given(Requested(request with { Escalation = [Level(null, Dora.Self)] }), Knowing(Present(Dora)))
             .When(Minutes(minutes)).When(Approved(Ann))
-            .When(Milliseconds(1)).When(Done(Comment(Bob)));
+            .When(Milliseconds(1)).When(Done(Comment(Rita)));
 
         Forecast(scenario).Obstacle.ShouldBe(passes ? null : SilenceObstacle.TooFewApprovers);
         Forecast(scenario.When(Retracted(Ann))).Missing.ShouldBe(2, "a retraction removes the only record of when the target joined");

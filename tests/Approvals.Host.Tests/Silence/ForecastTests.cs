@@ -67,6 +67,29 @@ public sealed partial class ForecastTests
     }
 
     [Fact]
+    public async Task Comment_form_warns_an_approver_and_every_place_then_forecasts_a_rejection()
+    {
+        const string Warning = "If you comment, the timeout cannot approve this request until you approve it.";
+        await using var site = BrowserTestHost.Start(Scim);
+        await ProvisionAsync(site);
+        using var ann = await site.SignedInAsync(Ann, "approver");
+        using var rita = await site.SignedInAsync("rita@example.com", "requester");
+        object[] stages = [new { rules = new[] { RuleOf("group:leads") } }];
+        var id = await CreateAsync(rita, new { title = "Pay", stages, timeoutMs = Hour, timeoutAction = "approve" });
+        (await TextAsync(ann, "/approvals/" + id)).ShouldContain(Warning);
+        (await TextAsync(rita, "/approvals/" + id)).ShouldNotContain(Warning);
+
+        await ann.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/comments", new { text = "Do not run until you answer" });
+
+        foreach (var path in await PlacesAsync(site, id))
+        {
+            var text = await TextAsync(ann, path);
+            text.ShouldContain("rejected, because an approver has commented without approving", customMessage: path);
+            text.ShouldNotContain("Will be approved", customMessage: path);
+        }
+    }
+
+    [Fact]
     public async Task Person_whose_silence_passed_a_stage_can_only_reject_and_the_decision_names_both_causes()
     {
         await using var site = BrowserTestHost.Start(Scim);
