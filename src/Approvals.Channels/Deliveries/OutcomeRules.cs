@@ -101,6 +101,8 @@ internal sealed class OutcomeRules(DeliveryPlanner planner, ChannelsOptions opti
     {
         if (delivery.IsManualRetry || delivery.IsHeld || delivery.Digest is not null || !channel.IsForPeople || delivery.Priority >= Priority.High || delivery.UpdateOnly)
             return false;
+        if (delivery.Approval?.Request.AllowsHeldMessages() == false)
+            return false;
         // The recipient may be about to act on the approval.
         if (delivery.Event == NotificationKind.Revoked)
             return false;

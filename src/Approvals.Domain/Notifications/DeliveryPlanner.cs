@@ -225,8 +225,11 @@ public sealed partial class DeliveryPlanner(IRecipientDirectory directory)
             : delivery;
     }
 
-    private static DateTimeOffset? EndOfQuietHours(OutboxMessage message, string recipient) =>
-        message.Priority < Priority.Critical ? message.Preferences.GetValueOrDefault(recipient)?.QuietHours?.EndOf(message.Now) : null;
+    private static DateTimeOffset? EndOfQuietHours(OutboxMessage message, string recipient)
+    {
+        var mayWait = message.Priority < Priority.Critical && message.Approval.Request.AllowsHeldMessages();
+        return mayWait ? message.Preferences.GetValueOrDefault(recipient)?.QuietHours?.EndOf(message.Now) : null;
+    }
 
     private static NewDelivery InApp(OutboxMessage message, NewDelivery delivery) =>
         delivery.Recipient.StartsWith("group:", StringComparison.Ordinal) && !message.KnownGroups.Contains(delivery.Recipient)

@@ -251,6 +251,9 @@ public sealed record ApprovalRequest
         .Concat((Routing?.Rules ?? []).Select(rule => rule.When))
         .Concat(AutoApprove is null ? [] : [AutoApprove]);
 
+    /// <summary>False if quiet hours and digests must not hold messages, because an unread request could be approved.</summary>
+    public bool AllowsHeldMessages() => TimeoutAction != TimeoutAction.Approve;
+
     /// <summary>True if the request or one of its stages has a timeout.</summary>
     public bool HasTimeout() => TimeoutMs is not null || Stages.Any(stage => stage.TimeoutMs is not null);
 

@@ -27,7 +27,7 @@ internal static class BrowserAlerts
         var filter = new PendingFilter { Mine = true, Only = ids, Sort = PendingSort.Created, Limit = ids.Count };
         var waiting = (await reader.PendingAsync(caller, filter, aborted)).Items.ToList();
         if (waiting.Count > 0 && (await preferences.FindAsync(caller, aborted)).QuietHours?.EndOf(time.GetUtcNow()) is not null)
-            waiting.RemoveAll(approval => approval.Request.Priority < Priority.Critical);
+            waiting.RemoveAll(approval => approval.Request.Priority < Priority.Critical && approval.Request.AllowsHeldMessages());
         var requesters = waiting.ConvertAll(approval => approval.Request.Requester);
         var names = ShownNames.WholeOf(requesters, await displayNames.TryFindAsync(requesters, HeldName.Always, aborted));
         return Results.Json(waiting.ConvertAll(approval => AlertOf(approval, names)));

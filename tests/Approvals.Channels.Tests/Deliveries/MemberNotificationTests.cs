@@ -229,6 +229,18 @@ public sealed class MemberNotificationTests : IAsyncLifetime
         await Eventually.Async(() => site.Email.Messages.Count(message => message.Recipient == Ann.Self.Text) == 2);
     }
 
+    [Fact]
+    public async Task Request_whose_timeout_approves_never_waits_for_a_digest()
+    {
+        var digest = new DigestOptions { After = 1, Window = TimeSpan.FromHours(1) };
+        await StartAsync(new ChannelsOptions { Delivery = DeliveryNode.Patient, Digest = digest }, Ann);
+        await SettledAsync(await Node.CreateAsync(Request(1, Security)));
+
+        await Node.CreateAsync(Request(1, Security) with { TimeoutMs = 86_400_000, TimeoutAction = TimeoutAction.Approve });
+
+        await Eventually.Async(() => site.Email.Messages.Count(message => message.Recipient == Ann.Self.Text) == 2);
+    }
+
     private async Task StartAsync(ChannelsOptions options, params Caller[] members)
     {
         site = await MemberNode.StartAsync(options);

@@ -163,6 +163,16 @@ public sealed class DeliveryPlannerTests
     }
 
     [Fact]
+    public void Quiet_hours_never_delay_a_message_about_a_request_whose_timeout_approves()
+    {
+        var approval = Given(Requested(Request(timeoutAction: TimeoutAction.Approve))).Open();
+        var message = MessageOf(approval, NotificationKind.Requested, ["email"], "user:ann");
+        var quiet = new PersonalPreferences(QuietHours: new QuietHours("09:00", "11:00", "Etc/UTC"));
+        new DeliveryPlanner(new FixedDirectory()).Plan(WithPreferences(message, quiet)).Deliveries
+            .ShouldHaveSingleItem().NotBefore.ShouldBeNull();
+    }
+
+    [Fact]
     public void Decision_corrects_sent_messages_drops_unsent_ones_and_resolves_notifications_in_the_app()
     {
         var posted = DeliveryBefore("slack", DeliveryStatus.Sent);
