@@ -135,7 +135,7 @@ public sealed record PolicyFields(string Description, string Requesters, IReadOn
         // A policy keeps the short form, approvers and requireMinApprovers, for as long as that form can express its stage.
         var only = policy.Stages is null && stages is [{ Name: null, When: null, Mandatory: null, Rules: [var rule] } plain]
             && !plain.PolicyOnlyFields().Any() ? rule : null;
-        return policy with
+        var edited = policy with
         {
             Description = TypedValues.NullIfEmpty(Description),
             Requesters = PrincipalLines.Read(Requesters) ?? (policy.Requesters is [] ? [] : null),
@@ -158,6 +158,19 @@ public sealed record PolicyFields(string Description, string Requesters, IReadOn
             Form = form.Count > 0 || policy.Form is [] ? form : null,
             EnforceForm = TypedValues.Flag(EnforceForm, policy.EnforceForm),
         };
+        var isShortened = errors.Count == 0 && LongestTimeOf(edited) < LongestTimeOf(policy);
+        return isShortened ? WithoutEarlyReminders(edited) : edited;
+    }
+
+    /// <summary>Zero if the policy sets no time.</summary>
+    private static long LongestTimeOf(PolicyDocument policy) =>
+        (policy.Stages ?? []).Select(stage => stage?.TimeoutMs ?? 0).Append(policy.TimeoutMs.Milliseconds).Max();
+
+    /// <summary>The form has no field for reminders, so it removes those that a shorter time would make invalid.</summary>
+    private static PolicyDocument WithoutEarlyReminders(PolicyDocument policy)
+    {
+        var fitting = policy.RemindBeforeMs?.Where(reminder => reminder < LongestTimeOf(policy)).ToList();
+        return policy with { RemindBeforeMs = fitting };
     }
 
     /// <summary>The field shows whole minutes. If it is unchanged, the policy keeps its exact value.</summary>

@@ -26,6 +26,7 @@ public sealed record PolicyTemplate(string Key, string Label, string Name, Polic
             RequireInitiator = true,
             TimeoutMs = TimeoutSpec.After(4 * Hour),
             TimeoutAction = "reject",
+            RemindBeforeMs = [Hour],
             ValidForMs = Hour,
             ShareConcurrency = true,
         }),
@@ -53,6 +54,7 @@ public sealed record PolicyTemplate(string Key, string Label, string Name, Polic
             ],
             TimeoutMs = TimeoutSpec.After(14 * Day),
             TimeoutAction = "reject",
+            RemindBeforeMs = [7 * Day, 3 * Day],
             Form =
             [
                 new InputSpec("amount") { Label = "Amount", Type = "money", Currency = "EUR", Required = true },

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Approvals.Host.Tests.Browser.Support;
 
 namespace Approvals.Host.Tests.Pages;
@@ -44,6 +45,23 @@ public sealed class NewPolicyTests(SharedBrowserTestHost shared)
 
         (ValueOf(form, "audience"), ValueOf(form, "requesters"), ValueOf(form, "timeoutAction")).ShouldBe((audience, listed, "reject"));
         review.Status.ShouldBe(200, review.VisibleText());
+    }
+
+    [Theory]
+    [InlineData("deploy", "4", "hours", "[3600000]")]
+    [InlineData("deploy", "30", "minutes", "[]")]
+    [InlineData("expense", "14", "days", "[604800000,259200000]")]
+    [InlineData("expense", "5", "days", "[259200000]")]
+    public async Task Template_keeps_the_reminders_that_fit_before_the_deadline(string template, string time, string unit, string reminders)
+    {
+        using var root = await OperatorAsync();
+        (string, string)[] typed = [("name", "unsaved"), ("approvers-0", "group:leads"), ("timeout", time), ("unit", unit)];
+
+        var review = await root.SubmitAsync(await root.GetAsync($"{Editor}?from={template}"), Editor, [.. typed, ("action", "review")]);
+        var json = await root.SubmitAsync(review, Editor, ("action", "json"));
+
+        review.Status.ShouldBe(200, review.VisibleText());
+        JsonNode.Parse(ValueOf(json, "json"))!["remindBeforeMs"]!.ToJsonString().ShouldBe(reminders);
     }
 
     [Theory]
