@@ -60,6 +60,10 @@ public static class SuggestedValues
         return Cut(feedback, TextRules.MaxRemark - suggested.Length) + suggested;
     }
 
+    /// <summary>The context with the suggested values in it, not masked.</summary>
+    public static RawJson Apply(RawJson context, RawJson? suggestion) =>
+        suggestion is null ? context : Apply(context, [.. suggestion.Parse().Members()]);
+
     private static Dictionary<string, EditableValue> ByPointer(ApprovalRequest request, CancellationToken cancellationToken) =>
         EditableValues.Of(request, cancellationToken).ToDictionary(value => value.Pointer, StringComparer.Ordinal);
 

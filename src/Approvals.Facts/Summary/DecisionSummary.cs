@@ -8,9 +8,15 @@ namespace Approvals.Facts.Summary;
 /// <summary>A decision or a revocation in words.</summary>
 /// <param name="Title">The outcome, such as <c>Approved</c>.</param>
 /// <param name="How">The words that follow the title, such as <c>by ann and bob</c>.</param>
-/// <param name="Reason">The reason or the approvers' comments, without secrets. Null if nobody wrote anything.</param>
-public sealed record DecisionSummary(string Title, Sentence How, DateTimeOffset At, Sentence? Reason)
+/// <param name="Remarks">The reason or the approvers' comments, without secrets. Null if nobody wrote anything.</param>
+public sealed record DecisionSummary(string Title, Sentence How, DateTimeOffset At, Sentence? Remarks)
 {
+    /// <summary>Null unless the decision requests changes.</summary>
+    public ChangeSummary? Changes { get; private init; }
+
+    /// <summary>The <see cref="Remarks"/> and any suggested values, for a place that has no separate layout for the values.</summary>
+    public Sentence? Reason => Changes?.ValuesSentence is { } values ? Sentence.Of($"{Remarks}\n{values}") : Remarks;
+
     /// <summary>The whole sentence, without its final period.</summary>
     public Sentence Text => Sentence.Of($"{Title} {How}");
 
@@ -18,8 +24,13 @@ public sealed record DecisionSummary(string Title, Sentence How, DateTimeOffset 
     public static string WithoutNames(Outcome outcome, Cause cause) => $"{outcome} {Because(outcome, cause)}".TrimEnd();
 
     /// <param name="most">The longest list of names.</param>
-    public static DecisionSummary Of(Approval.Decided request, int most = Sentence.MaxListed) =>
-        new(request.Decision.Outcome.ToString(), HowOf(request, most), request.Decision.At, DecisionReason.Of(request));
+    public static DecisionSummary Of(Approval.Decided request, int most = Sentence.MaxListed)
+    {
+        if (ChangeSummary.Of(request) is not { } changes)
+            return new(request.Decision.Outcome.ToString(), HowOf(request, most), request.Decision.At, DecisionReason.Of(request));
+        var feedback = changes.Feedback is { } text ? Sentence.Plain(Credentials.Mask(text)) : null;
+        return new(ChangeSummary.Title, Sentence.Of($"by {changes.Vote.By}"), request.Decision.At, feedback) { Changes = changes };
+    }
 
     public static DecisionSummary Of(Revocation revocation)
     {

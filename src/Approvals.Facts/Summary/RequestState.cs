@@ -9,6 +9,7 @@ public enum RequestState
     Applied,
     Superseded,
     Rejected,
+    ChangesRequested,
     Cancelled,
     Expired,
     Revoked,

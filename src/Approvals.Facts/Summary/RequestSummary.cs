@@ -20,13 +20,19 @@ public sealed class RequestSummary(Approval approval, DateTimeOffset now)
         EffectiveStatus.Revoked => RequestState.Revoked,
         _ when approval.SupersededBy() is not null => RequestState.Superseded,
         EffectiveStatus.Approved => RequestState.Approved,
+        EffectiveStatus.Rejected when ChangeSummary.Of(approval) is not null => RequestState.ChangesRequested,
         EffectiveStatus.Rejected => RequestState.Rejected,
         EffectiveStatus.Cancelled => RequestState.Cancelled,
         EffectiveStatus.Expired => RequestState.Expired,
         _ => NeedsVotes ? RequestState.Pending : RequestState.OnHold,
     };
 
-    public string Label => State == RequestState.OnHold ? "On hold" : State.ToString();
+    public string Label => State switch
+    {
+        RequestState.OnHold => "On hold",
+        RequestState.ChangesRequested => ChangeSummary.Title,
+        var state => state.ToString(),
+    };
 
     public bool NeedsVotes => approval is Approval.Pending { Ready: null };
 

@@ -53,7 +53,9 @@ public sealed record StageSummary(string? Label, StageState State, Sentence Text
     private static Sentence TextOf(Approval approval, ProgressSummary progress, int stage, StageState state)
     {
         var waiting = state == StageState.Open ? progress.Waiting(MaxNames) : Sentence.Empty;
-        var text = Sentence.Join("; ", [Votes(Verdict.Approve, "approved"), Votes(Verdict.Reject, "rejected"), waiting]);
+        var changeVote = ChangeSummary.Of(approval)?.Vote;
+        var changes = changeVote?.Stage == stage ? Sentence.Of($"changes requested by {changeVote.By}") : Sentence.Empty;
+        var text = Sentence.Join("; ", [Votes(Verdict.Approve, "approved"), Votes(Verdict.Reject, "rejected"), changes, waiting]);
         if (state == StageState.Passed && SkippedStageView.CauseOf(approval, stage) == SkipCause.Timeout)
             return Sentence.Join("; ", [text, Sentence.Plain("passed by timeout")]);
         if (!text.IsEmpty)
@@ -64,7 +66,8 @@ public sealed record StageSummary(string? Label, StageState State, Sentence Text
 
         Sentence Votes(Verdict verdict, string verb)
         {
-            var voters = approval.Votes.Where(vote => vote.Stage == stage && vote.Verdict == verdict).Select(vote => vote.By).ToList();
+            var voters = approval.Votes.Where(vote => vote.Stage == stage && vote.Verdict == verdict && vote != changeVote)
+                .Select(vote => vote.By).ToList();
             return voters.Count == 0 ? Sentence.Empty : Sentence.Of($"{verb} by {Sentence.List(voters, most: MaxNames)}");
         }
     }

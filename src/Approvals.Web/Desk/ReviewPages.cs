@@ -1,5 +1,6 @@
 using Approvals.Application.Notifications;
 using Approvals.Web.ArtifactReview;
+using Approvals.Web.ChangeRequests;
 using Approvals.Web.Errors;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
@@ -15,6 +16,7 @@ internal static class ReviewPages
         pages.MapGet("/approvals/{id}", Show);
         pages.MapGet("/approvals/{id}/review", ShowReviewView);
         pages.MapGet("/approvals/{id}/{action}", ShowQuestion);
+        pages.MapChangeRequests();
         var forms = pages.MapForms();
         forms.MapPost("/approvals/{id}/read", MarkRead);
         forms.MapPost("/approvals/{id}/{action}", ReviewForms.Submit);

@@ -394,7 +394,7 @@ export function wire() {
   document.addEventListener("submit", (event) => {
     const { target: form, submitter } = event;
     if (form.matches("[data-kept]")) return event.preventDefault();
-    if (!form.matches("[data-vote], [data-submit], [data-bulk]")) return;
+    if (!form.matches("[data-vote], [data-submit], [data-bulk]") || submitter?.matches("[data-changes]")) return;
     event.preventDefault();
     if (form.matches("[data-vote]")) {
       // Enter in a field presses the first button of the form, also when the question has taken its place.

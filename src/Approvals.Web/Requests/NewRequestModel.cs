@@ -1,5 +1,6 @@
 using Approvals.Application.Creation;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Facts.Summary;
 
 namespace Approvals.Web.Requests;
 
@@ -17,6 +18,9 @@ public sealed record NewRequestModel(IReadOnlyList<NamedPolicy> Policies, Reques
 
     /// <summary>The reason for the decision on the request that prefilled the form.</summary>
     public string? EarlierReason { get; init; }
+
+    /// <summary>Set if an approver requested changes to the request that prefilled the form.</summary>
+    public ChangeSummary? RequestedChanges { get; init; }
 
     /// <summary>Why the request was not created.</summary>
     public string? Fault { get; init; }

@@ -4,6 +4,7 @@ using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
+using Approvals.Facts.Summary;
 using Approvals.Http.Addresses;
 using Approvals.Http.Answers;
 using Approvals.Http.Binding;
@@ -44,6 +45,7 @@ internal static class NewRequestPages
             Banner = dropped == 0 ? null : $"The form has no field for {dropped} of the earlier request's values. They will not be sent.",
             Restriction = available.Count == 1 ? current.RestrictionOf(context.Person()) : null,
             EarlierReason = (earlier as Approval.Decided)?.Decision.Reason,
+            RequestedChanges = earlier is null ? null : ChangeSummary.Of(earlier),
         });
     }
 

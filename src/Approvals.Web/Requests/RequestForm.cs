@@ -8,6 +8,7 @@ using Approvals.Domain.Json;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Requests;
 using Approvals.Facts.Notices;
+using Approvals.Facts.Suggestions;
 using Approvals.Http.Binding;
 using Approvals.Web.Components;
 
@@ -40,11 +41,15 @@ public sealed record RequestForm(NamedPolicy Policy, string Title, string Descri
     public static RequestForm Empty(NamedPolicy policy) =>
         new(policy, "", "", policy.FormFields().ToDictionary(field => field.Name, field => TypedInputs.NeedsYesOrNo(field) ? null : field.Default, StringComparer.Ordinal));
 
-    /// <summary>A form that is prefilled from an earlier request. An amount stays blank if its field's currency has changed.</summary>
+    /// <summary>
+    /// A form that is prefilled from an earlier request and the values that its approver suggested. An amount stays blank if its field's
+    /// currency has changed.
+    /// </summary>
     public static RequestForm Like(NamedPolicy policy, Approval earlier)
     {
         var request = earlier.Request;
-        var values = request.Context.Parse().EnumerateObject()
+        var suggestion = (earlier as Approval.Decided)?.Decision.Suggestion;
+        var values = SuggestedValues.Apply(request.Context, suggestion).Parse().EnumerateObject()
             .ToDictionary(member => member.Name, member => TypedTextOf(member.Value), StringComparer.Ordinal);
         var earlierForm = new FormLabels(request.Form);
         foreach (var field in policy.FormFields())
@@ -75,7 +80,7 @@ public sealed record RequestForm(NamedPolicy Policy, string Title, string Descri
     {
         var errors = InputValidator.Validate(Fields, Context, complete: true).ToDictionary(StringComparer.Ordinal);
         foreach (var field in Fields.Where(field => ReadingsOf(field).Count > 1 && NumberIn(field) is null))
-            errors["inputs." + field.Name] = ["This number can be read in two ways. Choose the one that you mean."];
+            errors["inputs." + field.Name] = [NumberQuestion.Error];
         if (Start.Error is { } error)
             errors["notBefore"] = [error];
         return errors;

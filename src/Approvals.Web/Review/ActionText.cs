@@ -1,6 +1,7 @@
 using Approvals.Domain;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Facts.Summary;
 using Approvals.Web.Allowances;
 
 namespace Approvals.Web.Review;
@@ -77,7 +78,8 @@ public sealed record ActionText(string Key, string Button, string After)
         };
         if (!isTrue || Find(key) is not { } action)
             return null;
-        return new ReviewModel.Outcome(action.After, IsFault: false)
+        var requestedChanges = key == "reject" && ChangeSummary.Of(approval)?.Vote == approval.OwnVoteOf(self);
+        return new ReviewModel.Outcome(requestedChanges ? ChangeSummary.Title : action.After, IsFault: false)
         {
             IsVote = action.IsVote,
             IsNegative = action.IsNegative,

@@ -70,6 +70,8 @@ public sealed record TimelineText
             var (icon, kind, what, said) = Describe(recorded, approval.Request);
             if (recorded.Event is ApprovalEvent.Decided && approval is Approval.Decided decided && decided.IsRejectedForHold())
                 what = DecisionSummary.Of(decided).Text;
+            if (recorded.Event is ApprovalEvent.VoteCast { Verdict: Verdict.Reject } rejection && RequestsChanges(recorded, approval))
+                what = Sentence.Of($"requested changes{For(rejection, approval.Request)}");
             return new TimelineText
             {
                 IsStatedOnPage = IsStated(recorded.Event, approval),
@@ -92,6 +94,9 @@ public sealed record TimelineText
             return Placeholder(row, "cross", "bad", "This entry cannot be read.");
         }
     }
+
+    private static bool RequestsChanges(RecordedEvent rejection, Approval approval) =>
+        ChangeSummary.Of(approval)?.Vote is { } vote && vote.At == rejection.At && vote.By == rejection.Actor;
 
     /// <summary>The journal records the server's own commands as API calls, including those for a user who is out of office.</summary>
     private static bool MayBeAutomatic(RecordedEvent recorded) => recorded.Event switch
@@ -212,6 +217,7 @@ public sealed record TimelineText
     {
         Cause.Cancel => Sentence.Plain("cancelled the request"),
         Cause.Override => Sentence.Of($"overrode the approvers and {DisplayText.Lower(decided.Outcome)} the request"),
+        Cause.Votes when decided.ChangesRequested => Sentence.Plain("The request was rejected with a request for changes"),
         Cause.Votes => Sentence.Of($"The request was {DisplayText.Lower(decided.Outcome)}"),
         Cause.Timeout when decided.By.Count > 0 => Sentence.Plain("The request was approved after an earlier stage passed by timeout"),
         _ => Sentence.Plain(DecisionSummary.WithoutNames(decided.Outcome, decided.Cause)),

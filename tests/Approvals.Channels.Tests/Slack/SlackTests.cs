@@ -36,7 +36,8 @@ public sealed class SlackTests : IAsyncLifetime
         var posted = slack.Messages[sent.Reference!];
         posted.GetProperty("channel").GetString().ShouldBe("D0ANN");
         posted.GetProperty("metadata").GetProperty("event_payload").GetProperty("id").GetString().ShouldBe(message.Id.ToString());
-        ButtonsIn(posted).ShouldBe([("approve", $"{message.ApprovalId}.1"), ("reject", $"{message.ApprovalId}.1"), ("open", null)]);
+        ButtonsIn(posted).ShouldBe(
+            [("approve", $"{message.ApprovalId}.1"), ("reject", $"{message.ApprovalId}.1"), ("changes", null), ("open", null)]);
         posted.ToString().ShouldContain("Deploy payments 4.7.11 to production");
         slack.Calls.Select(call => call.Method).ShouldBe(["users.lookupByEmail", "conversations.open", "chat.postMessage"]);
 
@@ -106,7 +107,7 @@ public sealed class SlackTests : IAsyncLifetime
     {
         var request = Messages.Request with { Inputs = [new InputDefinition { Name = "ticket", Required = hasForm }] };
         var sent = (await SendAsync(Messages.About(Messages.Pending(request), destination: "dm:ann@example.com"))).ShouldBeOfType<SendResult.Delivered>();
-        ButtonsIn(slack.Messages[sent.Reference!]).Select(button => button.Action).ShouldBe(["approve", "reject", "open"]);
+        ButtonsIn(slack.Messages[sent.Reference!]).Select(button => button.Action).ShouldBe(["approve", "reject", "changes", "open"]);
         slack.Messages[sent.Reference!].ToString().ShouldNotContain("\"confirm\"");
     }
 
@@ -232,7 +233,7 @@ public sealed class SlackTests : IAsyncLifetime
         slack.TakesReplies = false;
         var reminded = (await SendAsync(Messages.About(approval, MessageTemplates.Reminder, sent.Reference, "channel:#releases"))).ShouldBeOfType<SendResult.Delivered>();
         reminded.Reference.ShouldNotBe(sent.Reference);
-        ButtonsIn(slack.Messages[reminded.Reference!]).Select(button => button.Action).ShouldBe(["approve", "reject", "open"]);
+        ButtonsIn(slack.Messages[reminded.Reference!]).Select(button => button.Action).ShouldBe(["approve", "reject", "changes", "open"]);
         ButtonsIn(slack.Messages[sent.Reference!]).Select(button => button.Action).ShouldBe(["open"]);
     }
 
@@ -274,7 +275,7 @@ public sealed class SlackTests : IAsyncLifetime
         var first = (await SendAsync(Messages.About(approval, destination: "dm:ann@example.com"))).ShouldBeOfType<SendResult.Delivered>();
         var second = (await SendAsync(Messages.About(approval, MessageTemplates.Escalated, first.Reference, "dm:ann@example.com"))).ShouldBeOfType<SendResult.Delivered>();
         ButtonsIn(slack.Messages[first.Reference!]).Select(button => button.Action).ShouldBe(["open"]);
-        ButtonsIn(slack.Messages[second.Reference!]).Select(button => button.Action).ShouldBe(["approve", "reject", "open"]);
+        ButtonsIn(slack.Messages[second.Reference!]).Select(button => button.Action).ShouldBe(["approve", "reject", "changes", "open"]);
     }
 
     [Fact]
@@ -288,7 +289,7 @@ public sealed class SlackTests : IAsyncLifetime
             sent.ShouldBe(asked, "the outcome goes where the buttons are");
         }
 
-        ButtonsIn(slack.Messages[asked.Reference!]).Select(button => button.Action).ShouldBe(["approve", "reject", "open"]);
+        ButtonsIn(slack.Messages[asked.Reference!]).Select(button => button.Action).ShouldBe(["approve", "reject", "changes", "open"]);
         slack.Messages.Count.ShouldBe(3);
         slack.CallsOf("chat.update").ShouldBeEmpty();
     }
@@ -309,7 +310,7 @@ public sealed class SlackTests : IAsyncLifetime
 
         slack.CallsOf("chat.postMessage").Count().ShouldBe(1);
         var shown = slack.Messages[asked.Reference!];
-        ButtonsIn(shown).Select(button => button.Action).ShouldBe(hasButtons ? ["approve", "reject", "open"] : ["open"]);
+        ButtonsIn(shown).Select(button => button.Action).ShouldBe(hasButtons ? ["approve", "reject", "changes", "open"] : ["open"]);
         shown.ToString().ShouldContain(text);
     }
 
@@ -362,7 +363,8 @@ public sealed class SlackTests : IAsyncLifetime
         var direct = (await SendAsync(message)).ShouldBeOfType<SendResult.Delivered>();
         ButtonsIn(slack.Messages[direct.Reference!]).Select(button => button.Action).ShouldBe(["open"]);
         var shared = (await SendAsync(message with { Destination = "channel:#releases" })).ShouldBeOfType<SendResult.Delivered>();
-        ButtonsIn(slack.Messages[shared.Reference!]).Select(button => button.Action).ShouldBe(["approve", "reject", "open"], "others there may vote");
+        ButtonsIn(slack.Messages[shared.Reference!]).Select(button => button.Action).ShouldBe(
+            ["approve", "reject", "changes", "open"], "others there may vote");
     }
 
     [Fact]

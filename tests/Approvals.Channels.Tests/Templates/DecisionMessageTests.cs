@@ -2,9 +2,11 @@ using Approvals.Channels.GitHub;
 using Approvals.Channels.Templates;
 using Approvals.Channels.Tests.Support;
 using Approvals.Domain;
+using Approvals.Domain.Json;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
+using Approvals.Domain.Voting;
 using Approvals.Facts.Summary;
 
 namespace Approvals.Channels.Tests.Templates;
@@ -25,6 +27,40 @@ public sealed class DecisionMessageTests
             foreach (var part in TemplatePart.All.Where(part => part != TemplatePart.EmailSubject))
                 TemplateStore.RenderBuiltIn(part, MessageTemplates.Decided, model).Split(Comment).Length.ShouldBe(2, part.ToString());
             DecisionText.Comment((Approval.Decided)decided, counts: true, page: null).ShouldContain(Comment);
+        }
+    }
+
+    [Fact]
+    public void Request_for_changes_has_its_title_and_states_its_feedback_and_values_once()
+    {
+        var changes = new RequestedChanges { Suggestion = new RawJson("""{"/environment":"staging"}"""), DecisionReason = "staging" };
+        var vote = new ApprovalCommand.CastVote(Messages.Ann, Verdict.Reject) { Reason = Comment, Changes = changes };
+        var model = Messages.ModelOf(Messages.About(Messages.Pending(null, vote), MessageTemplates.Decided));
+
+        foreach (var part in TemplatePart.All)
+        {
+            var text = TemplateStore.RenderBuiltIn(part, MessageTemplates.Decided, model);
+            text.ShouldContain("Changes requested", Case.Sensitive);
+            if (part == TemplatePart.EmailSubject)
+                continue;
+            text.Split(Comment).Length.ShouldBe(2, text);
+            text.Split("staging").Length.ShouldBe(2, text);
+            text.ShouldContain("environment from production to staging");
+        }
+    }
+
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(2, false)]
+    public void Slack_and_email_link_to_Request_changes_if_one_more_rejection_ends_the_request(int rejections, bool hasLink)
+    {
+        var message = Messages.About(Messages.Pending(Messages.Request with { RequireMinRejections = rejections }));
+        var link = $"{Messages.Page}/approvals/{message.ApprovalId}/request-changes";
+
+        foreach (var part in (TemplatePart[])[TemplatePart.Slack, TemplatePart.EmailText, TemplatePart.EmailHtml])
+        {
+            var text = TemplateStore.RenderBuiltIn(part, MessageTemplates.Requested, Messages.ModelOf(message));
+            text.Contains(link, StringComparison.Ordinal).ShouldBe(hasLink, text);
         }
     }
 

@@ -140,6 +140,7 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
         ["POST /approvals/{id}/comment"] = "text=Why%3F",
         ["POST /approvals/batch"] = "verdict=approve&ids={id}:1&confirmed=yes",
         ["POST /approvals/{id}/read"] = "",
+        ["POST /approvals/{id}/request-changes"] = "confirmed=yes&comment=Less",
         ["POST /approvals/new"] = "policy=unknown&title=Another",
         ["POST /deliveries/{id}/retry"] = "",
         ["POST /new-policy"] = "name=draft&json=%7B%7D&action=review",

@@ -27,7 +27,7 @@ internal static class DecisionModel
         var people = approval.Revocation is { } revocation ? [revocation.By] : approval.Decision.By;
         return new(StringComparer.Ordinal)
         {
-            ["outcome"] = latest.Title.ToLowerInvariant(),
+            ["outcome"] = latest.Changes is null ? latest.Title.ToLowerInvariant() : "rejected",
             ["title"] = latest.Title,
             ["approved"] = isApproved,
             ["cause"] = approval.Decision.Cause.ToString().ToLowerInvariant(),

@@ -59,6 +59,7 @@ public static class MessageModel
             ["recipient"] = new Dictionary<string, object?>(StringComparer.Ordinal) { ["name"] = NameOf(message.Recipient, names), ["principal"] = message.Recipient },
             ["link"] = message.CanOpen ? link(message.ApprovalId) : null,
             ["newer"] = message.CanOpen && supersededBy is { } newer ? link(newer) : null,
+            ["changesLink"] = OffersChanges(message) && link(message.ApprovalId) is { } page ? page + "/request-changes" : null,
             ["confirm"] = confirm is null ? null : ConfirmOf(confirm.Approve, confirm.Reject),
             ["deadline"] = (message.Approval as Approval.Pending)?.Deadline is { } deadline ? DisplayTime.Of(deadline, message.TimeZone) : null,
             ["decision"] = DecisionModel.Of(message, names),
@@ -102,6 +103,11 @@ public static class MessageModel
             return false;
         return message.IsVoteRequest || !NotificationRelevance.IsOnlyInformed(message.Approval, message.Recipient);
     }
+
+    /// <summary>A message can have many readers, so it only checks that one more rejection ends the request. The page decides.</summary>
+    private static bool OffersChanges(OutgoingMessage message) =>
+        message is { CanOpen: true, Approval: Approval.Pending pending }
+        && pending.Votes.Count(vote => vote.Verdict == Verdict.Reject) + 1 >= pending.Request.RequireMinRejections;
 
     /// <summary>The recipient's name as the message shows it. For a recipient that is not a principal, the part after the colon.</summary>
     private static string NameOf(string recipient, ShownNames names) =>
