@@ -20,9 +20,11 @@ public sealed class RequestChanges
 
     private readonly List<ChangedText> artifacts = [];
     private readonly List<string> others = [];
+    private readonly SuggestionCheck? suggestions;
 
-    internal RequestChanges(Approval approval, Approval earlier, CancellationToken cancellationToken)
+    internal RequestChanges(Approval approval, Approval.Decided earlier, CancellationToken cancellationToken)
     {
+        suggestions = SuggestionCheck.Of(approval, earlier, cancellationToken);
         if (approval.Request.Title != earlier.Request.Title)
             others.Add("the title");
         if (approval.Request.Description != earlier.Request.Description)
@@ -43,13 +45,20 @@ public sealed class RequestChanges
 
     internal IEnumerable<string> Sentences()
     {
-        var names = artifacts.Select(text => text.Name).Distinct(StringComparer.Ordinal);
-        if (artifacts.Count > 0)
+        foreach (var sentence in suggestions?.Sentences() ?? [])
+            yield return sentence;
+        var names = ReportedArtifacts().Select(text => text.Name).Distinct(StringComparer.Ordinal).ToList();
+        if (names.Count > 0)
             yield return $"The {string.Join(" and the ", names)} changed.";
-        var label = artifacts.Count > 0 ? "Also changed" : "Changed since then";
+        var label = names.Count > 0 || suggestions is not null ? "Also changed" : "Changed since then";
         if (others.Count > 0)
             yield return $"{label}: {string.Join(", ", others)}.";
+        else if (names.Count == 0 && suggestions?.AreOtherValuesEqual() == true)
+            yield return "No other value changed.";
     }
+
+    /// <summary>An artifact that contains a suggested value, such as a tool call, is reported value by value instead.</summary>
+    private IEnumerable<ChangedText> ReportedArtifacts() => artifacts.Where(text => !text.Contains(suggestions?.Pointers ?? []));
 
     private void CompareExecutions(ApprovalRequest request, ApprovalRequest earlier)
     {
@@ -74,14 +83,18 @@ public sealed class RequestChanges
                 artifacts.Add(new ChangedText(pointer, present.Name ?? former.Name, former.Text, present.Text));
         }
 
-        var inArtifacts = new PointerSet(artifacts.Select(text => text.Pointer));
+        if (suggestions?.AreOtherValuesEqual() == true)
+            return;
+        var reported = new PointerSet([.. ReportedArtifacts().Select(text => text.Pointer), .. suggestions?.Pointers ?? []]);
         var facts = ContextFacts.Of(masked, maskedEarlier);
-        var values = facts.All.Take(facts.Changed).Where(fact => !inArtifacts.Covers(fact.Pointer)).ToList();
+        var values = facts.All.Take(facts.Changed).Where(fact => !reported.Covers(fact.Pointer)).ToList();
         others.AddRange(values.Take(MostListed).Select(ChangeOf));
         if (values.Count > MostListed)
             others.Add(Quantity.Of(values.Count - MostListed, "more value"));
         if (facts.Changed == 0)
             others.Add("the context");
+        else if (suggestions is not null && values.Count == 0 && !ReportedArtifacts().Any())
+            others.Add("other parts of the context");
     }
 
     /// <summary>The displayed text of each artifact and of the checkout, by JSON Pointer.</summary>
@@ -135,5 +148,9 @@ public sealed class RequestChanges
     private static string ValueOf(FieldFormat? field, JsonElement? value) =>
         value is { } present ? NoticeText.Line(FieldFormat.TextOf(field, present, isOneLine: true).Text, LongestValue) : "nothing";
 
-    private sealed record ChangedText(string Pointer, string Name, string? Before, string? Now);
+    private sealed record ChangedText(string Pointer, string Name, string? Before, string? Now)
+    {
+        /// <summary>The commands of an execution have an empty pointer, because they are not in the context.</summary>
+        public bool Contains(IEnumerable<string> pointers) => Pointer.Length > 0 && pointers.Any(new PointerSet([Pointer]).Covers);
+    }
 }

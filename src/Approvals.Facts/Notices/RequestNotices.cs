@@ -27,8 +27,8 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     /// <summary>The rejection to show. A later approval of the same request has settled it.</summary>
     public Approval.Decided? Rejection => field ??= Known.OfType<Approval.Decided>()
         .Where(other => other is { Erased: false, Decision: { Outcome: Outcome.Rejected, Cause: Cause.Votes or Cause.Override } })
-        .Where(other => (IsIdentical(other) || IsPrevious(other) || IsAlike(other)) && !IsSettled(other))
-        .MaxBy(other => (!AreForOtherServices(approval, other), IsIdentical(other) || IsPrevious(other), other.Decision.At));
+        .Where(other => (IsIdentical(other) || IsPrevious(other) || IsAlike(other) || IsNextAfter(other)) && !IsSettled(other))
+        .MaxBy(other => (!AreForOtherServices(approval, other), IsCloselyRelated(other), other.Decision.At));
 
     /// <summary>An approval of the same request by a person. People rarely report a start, so the approval itself counts.</summary>
     public Approval.Decided? Duplicate => field ??= Known.OfType<Approval.Decided>()
@@ -70,10 +70,14 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
         if (!mayRead(rejected))
             return IsIdentical(rejected) || IsPrevious(rejected) ? new RequestNotice($"{subject} was rejected before") : null;
         var changes = new RequestChanges(approval, rejected, cancellationToken);
-        return new RequestNotice($"{subject} was rejected by {string.Join(", ", decision.By.Take(MostNames).Select(names.Text))}")
+        var requested = ChangeSummary.Of(rejected);
+        var statement = requested is null
+            ? $"{subject} was rejected by {string.Join(", ", decision.By.Take(MostNames).Select(names.Text))}"
+            : $"{names.Text(requested.Vote.By)} requested changes to {char.ToLowerInvariant(subject[0])}{subject[1..]}";
+        return new RequestNotice(statement)
         {
             At = decision.At,
-            Detail = changes.Sentences().Aggregate(NoticeText.Quotation(decision.Reason), NoticeText.AppendSentence),
+            Detail = changes.Sentences().Aggregate(NoticeText.Quotation(requested?.Feedback ?? decision.Reason), NoticeText.AppendSentence),
             Changes = changes,
             Related = rejected.Id,
         };
@@ -214,6 +218,12 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
         one.Request.Concurrency != other.Request.Concurrency
         && GroupKey.Of(one.Request) is not null
         && GroupKey.Of(other.Request) is not null;
+
+    private bool IsCloselyRelated(Approval other) => IsIdentical(other) || IsPrevious(other) || IsNextAfter(other);
+
+    /// <summary>True if this is the first answer to a request for changes that the reader may see.</summary>
+    private bool IsNextAfter(Approval other) => RequestSequence.Follows(approval, other) && mayRead(other)
+        && !related.Any(between => between.Id.CompareTo(approval.Id) < 0 && RequestSequence.Answers(between, other));
 
     private bool IsPrevious(Approval other) =>
         HasSameRequester(other) && approval.Request.Tags.GetValueOrDefault(PreviousTag) == other.Id.ToString();

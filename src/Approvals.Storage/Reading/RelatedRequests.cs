@@ -11,7 +11,11 @@ namespace Approvals.Storage.Reading;
 
 internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
 {
+    private const string Columns = "r.id, r.status, r.cause, r.title, r.decided_at, r.requester";
+    private const string InWorkflow = "FROM approval_requests r WHERE r.workflow_id = @workflowId";
+
     private readonly string sql = Sql(database.Dialect);
+    private readonly string betweenSql = BetweenSql(database.Dialect);
 
     public async Task<IReadOnlyList<Approval>> FindAsync(Approval approval, CancellationToken cancellationToken)
     {
@@ -31,7 +35,15 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
             previous = Guid.TryParse(request.Tags.GetValueOrDefault(RequestNotices.PreviousTag), out var named) ? named : approval.Id,
         };
         var found = await database.Lists.QueryAsync(sql, values, Read, cancellationToken);
-        return [.. found.OfType<Approval>()];
+        var related = found.OfType<Approval>().ToList();
+        if (related.Where(other => RequestSequence.Follows(approval, other)).MaxBy(other => other.Id) is not { } changed)
+            return related;
+
+        // The database cannot compare tools, so the requests in between are compared here.
+        var range = new { approval.Id, values.requester, values.workflowId, values.policy, after = changed.Id };
+        var between = await database.Lists.QueryAsync(betweenSql, range, Read, cancellationToken);
+        var answers = between.OfType<Approval>().Where(other => RequestSequence.Answers(other, changed));
+        return [.. related.UnionBy(answers.Take(1), other => other.Id)];
     }
 
     public async Task<Approval.Decided?> FindPredecessorAsync(Approval approval, CancellationToken cancellationToken) =>
@@ -55,8 +67,6 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
     /// <summary>Every subquery reads a bounded range of one index.</summary>
     internal static string Sql(SqlDialect dialect)
     {
-        const string Columns = "r.id, r.status, r.cause, r.title, r.decided_at, r.requester";
-        const string InWorkflow = "FROM approval_requests r WHERE r.workflow_id = @workflowId";
         var limit = $"LIMIT {IRelatedRequests.SearchDepth}";
         var approvedInJob = $"SELECT r.id {InWorkflow} AND r.status = 'approved' AND {RequestSql.JobOf(dialect)} = @jobId";
         var candidates = $"""
@@ -64,6 +74,10 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
               SELECT id FROM recent n WHERE status = 'rejected' AND cause IN ('votes', 'override')
                 AND (title = @Title OR (SELECT r.request LIKE @hash FROM approval_requests r WHERE r.id = n.id))
               ORDER BY decided_at DESC LIMIT 3) rejected
+            UNION SELECT id FROM (
+              SELECT id FROM recent n WHERE status = 'rejected' AND requester = @requester AND id < @Id
+                AND (SELECT r.state LIKE '%changesRequested%' FROM approval_requests r WHERE r.id = n.id)
+              ORDER BY decided_at DESC LIMIT 10) changes_requested
             UNION SELECT id FROM (
               SELECT id FROM recent WHERE status = 'approved' AND title = @Title ORDER BY decided_at DESC LIMIT 1) approved
             UNION SELECT id FROM (
@@ -88,6 +102,20 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
             UNION {SameContentSql.Candidates(dialect)}
             UNION SELECT id FROM approval_requests WHERE id = @previous
             """;
+        return SelectSql(dialect, candidates);
+    }
+
+    /// <summary>The requester's recent requests between <c>@after</c> and <c>@Id</c>.</summary>
+    private static string BetweenSql(SqlDialect dialect) => SelectSql(dialect, $"""
+        SELECT id FROM (
+          SELECT id FROM recent WHERE requester = @requester AND id > @after AND id < @Id
+          ORDER BY id LIMIT {IRelatedRequests.SearchDepth}) later
+        """);
+
+    /// <param name="candidates">A query for IDs, which can read <c>newest</c> and <c>recent</c>.</param>
+    private static string SelectSql(SqlDialect dialect, string candidates)
+    {
+        var limit = $"LIMIT {IRelatedRequests.SearchDepth}";
         return $"""
             WITH newest AS (SELECT {Columns} {InWorkflow} AND r.id > @Id ORDER BY r.id DESC {limit}),
             recent AS (

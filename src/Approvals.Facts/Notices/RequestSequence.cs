@@ -1,0 +1,34 @@
+using Approvals.Common.Json;
+using Approvals.Domain;
+using Approvals.Domain.Requests;
+
+namespace Approvals.Facts.Notices;
+
+/// <summary>Recognizes the requester's next request after a request for changes. Its title and its values can both differ.</summary>
+public static class RequestSequence
+{
+    /// <summary>True if a request was created after changes were requested, by the same requester and for the same subject.</summary>
+    public static bool Follows(Approval request, Approval earlier) =>
+        earlier is Approval.Decided { Decision: var decision } && decision.RequestsChanges()
+        && request.Id != earlier.Id && request.CreatedAt >= decision.At
+        && request.Request.Requester == earlier.Request.Requester && HaveSameSubject(request.Request, earlier.Request);
+
+    /// <summary>Like <see cref="Follows"/>, but false for a request that ended before an approver could judge it.</summary>
+    public static bool Answers(Approval request, Approval earlier) => Follows(request, earlier) && request
+        is Approval.Pending
+        or Approval.Decided { Decision.Outcome: Outcome.Approved }
+        or Approval.Decided { Decision.Cause: Cause.Votes or Cause.Override };
+
+    /// <summary>All calls of an agent share a workflow, so the tool takes precedence over the job.</summary>
+    private static bool HaveSameSubject(ApprovalRequest request, ApprovalRequest earlier)
+    {
+        var tool = ToolOf(request);
+        if (tool != ToolOf(earlier) || request.Concurrency != earlier.Concurrency)
+            return false;
+        if (tool is not null || request.Concurrency is not null)
+            return true;
+        return request.WorkflowId is not null && request.WorkflowId == earlier.WorkflowId && request.JobId == earlier.JobId;
+    }
+
+    private static string? ToolOf(ApprovalRequest request) => request.Context.Parse().Member("toolCall").Member("name").AsString();
+}
