@@ -35,7 +35,8 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
     ];
 
     private static string[] RequestPages =>
-        ["", "/approve", "/reject", "/request-changes", "/override", "/delegate", "/replace", "/cancel", "/review", "/context", "/timeline"];
+        ["", "/approve", "/reject", "/request-changes", "/override", "/delegate", "/replace",
+            "/cancel", "/review", "/context", "/timeline"];
 
     [Fact]
     [Trait("Gate", "CI")]
