@@ -76,7 +76,6 @@ internal sealed class DescriptionReader
     {
         LiteralInline literal => literal.Content.ToString(),
         CodeInline code => code.Content,
-        HtmlEntityInline entity => entity.Transcoded.ToString(),
         AutolinkInline link => link.Url,
         LineBreakInline => "\n",
         _ => "",

@@ -40,13 +40,11 @@ internal sealed partial class DiscordMarkdown : MarkdownText
     protected override string CodeBlock(string code) =>
         code.Contains(CodeFence, StringComparison.Ordinal) ? Literal(code) : $"{CodeFence}\n{SafeText.Lines(code)}\n{CodeFence}";
 
-    protected override string Emphasis(char sign, int count, string text) => (sign, count) switch
+    protected override string Emphasis(char sign, int count, string text)
     {
-        ('*' or '_', 1) => $"*{text}*",
-        ('*' or '_', 2) => $"**{text}**",
-        ('~', 2) => $"~~{text}~~",
-        _ => base.Emphasis(sign, count, text),
-    };
+        var marks = new string(sign == '~' ? '~' : '*', count);
+        return marks + text + marks;
+    }
 
     /// <summary>Writes the address in angle brackets, because then Discord shows no preview of the page.</summary>
     protected override string Link(string text, string url)

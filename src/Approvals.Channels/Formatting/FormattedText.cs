@@ -56,12 +56,10 @@ internal static class FormattedText
     private static IEnumerable<FormattedRun> RunsOf(Inline inline, FormattedStyle style, string? url) => inline switch
     {
         LinkInline link => LinkOf([.. RunsIn(link, style, null)], link.Url ?? "", style),
-        EmphasisInline { DelimiterChar: '^' } raised => RunsIn(raised, style, url).Prepend(new("^", style, url)),
         EmphasisInline emphasis => RunsIn(emphasis, style | StyleOf(emphasis), url),
         ContainerInline container => RunsIn(container, style, url),
         LiteralInline literal => [new(literal.Content.ToString(), style, url)],
         CodeInline code => [new(code.Content, style | FormattedStyle.Code, url)],
-        HtmlEntityInline entity => [new(entity.Transcoded.ToString(), style, url)],
         AutolinkInline link => LinkOf([new(link.Url, style, null)], link.IsEmail ? "mailto:" + link.Url : link.Url, style),
         LineBreakInline => [new("\n", style, url)],
         TaskList task => [new(task.Checked ? "\u2611" : "\u2610", style, url)],
@@ -70,10 +68,9 @@ internal static class FormattedText
 
     private static FormattedStyle StyleOf(EmphasisInline emphasis) => (emphasis.DelimiterChar, emphasis.DelimiterCount) switch
     {
-        ('*' or '_', 1) => FormattedStyle.Italic,
-        ('*' or '_', _) => FormattedStyle.Bold,
-        ('~', 2) => FormattedStyle.Deleted,
-        _ => FormattedStyle.None,
+        ('~', _) => FormattedStyle.Deleted,
+        (_, 1) => FormattedStyle.Italic,
+        _ => FormattedStyle.Bold,
     };
 
     /// <summary>Writes a mail address as text after its link text, because not every chat can open a mail program.</summary>

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text;
+using Approvals.Channels.Formatting.Parsing;
 using Approvals.Common.Text;
 using Approvals.Facts.Offers;
 using Markdig;
-using Markdig.Extensions.AutoLinks;
 using Markdig.Extensions.Tables;
 using Markdig.Extensions.TaskLists;
 using Markdig.Helpers;
@@ -40,17 +40,6 @@ public static class Markdown
     /// <summary>What a text run counts beside its text, because the JSON around it counts for the size of a message too.</summary>
     private const int RunOverhead = 10;
 
-    /// <summary>A link to a line of a request can have a host such as <c>localhost</c>.</summary>
-    private static readonly AutoLinkOptions AnyHost = new() { AllowDomainWithoutPeriod = true };
-
-    private static readonly MarkdownPipeline WithoutTables =
-        new MarkdownPipelineBuilder().DisableHtml().UseAutoLinks(AnyHost).UseTaskLists().UseEmphasisExtras().Build();
-
-    private static readonly MarkdownPipeline WithTables =
-        new MarkdownPipelineBuilder().DisableHtml().UsePipeTables().UseAutoLinks(AnyHost).UseTaskLists().UseEmphasisExtras().Build();
-
-    private static readonly MarkdownPipeline OnlyBlocks = WithoutInlines();
-
     /// <summary>
     /// Converts a text to HTML for a page. Of a long text the page shows the start, however the text is built, and the reader can open the whole. The whole is
     /// null for a text that fits.
@@ -82,8 +71,7 @@ public static class Markdown
     }
 
     /// <summary>Separates the text that the conversions display from the text that they hide.</summary>
-    public static DescriptionParts Split(string text) =>
-        DescriptionReader.Read(Read(text, MayHaveTables(text) ? WithTables : WithoutTables));
+    public static DescriptionParts Split(string text) => DescriptionReader.Read(Read(text, PipelineFor(text)));
 
     /// <summary>Converts the first <paramref name="max"/> characters to plain text.</summary>
     public static string ToText(string text, int max)
@@ -108,7 +96,7 @@ public static class Markdown
                 return written;
         }
 
-        // We get here when a single address is longer than the limit, or when the text shows nothing, such as the definition of a link.
+        // We get here when a single address is longer than the limit, or when the text shows nothing.
         return DiscordMarkdown.Escape(TextLimit.Cut(SafeText.Lines(text), max, DiscordMarkdown.LengthOf));
     }
 
@@ -141,9 +129,7 @@ public static class Markdown
 
     private static (MarkdownDocument Document, MarkdownPipeline Pipeline) Parse(string text)
     {
-        // Because Markdig fills every row up to the widest one, a table of a few kilobytes could become a page of many megabytes. So we read large
-        // tables as text.
-        var pipeline = MayHaveTables(text) ? WithTables : WithoutTables;
+        var pipeline = PipelineFor(text);
         var document = Read(text, pipeline);
         // The text follows the page's own heading, so its headings start at level 2. We skip no level, because screen readers rely on that.
         var above = 1;
@@ -151,12 +137,18 @@ public static class Markdown
             above = heading.Level = Math.Clamp(heading.Level + 1, 2, Math.Min(6, above + 1));
         foreach (var lineBreak in document.Descendants<LineBreakInline>())
             lineBreak.IsHard = true;
-        foreach (var link in document.Descendants<LinkInline>().ToList())
-            MakeHarmless(link, link.Url);
-        foreach (var link in document.Descendants<AutolinkInline>().ToList())
-            MakeHarmless(link, link.IsEmail ? "mailto:" + link.Url : link.Url);
+        foreach (var link in document.Descendants<LinkInline>())
+            link.IsImage = false;
+        foreach (var link in document.Descendants<Inline>().Where(inline => inline is LinkInline or AutolinkInline))
+            link.GetAttributes().AddProperty("rel", "nofollow noopener noreferrer");
         return (document, pipeline);
     }
+
+    /// <summary>
+    /// Because Markdig fills every row up to the widest one, a table of a few kilobytes could become a page of many megabytes. So we read large
+    /// tables as text.
+    /// </summary>
+    private static MarkdownPipeline PipelineFor(string text) => MayHaveTables(text) ? MarkdownDialect.WithTables : MarkdownDialect.WithoutTables;
 
     /// <summary>
     /// Reads a text that is too long, too intricate or nested too deeply as code. An error would let a requester keep everybody from the page on which they vote.
@@ -179,17 +171,10 @@ public static class Markdown
     /// <summary>It takes little time to find the paragraphs. Code blocks have no inline content, so they cost nothing.</summary>
     private static bool HasFewDelimiters(string text)
     {
-        return WorkFor(text) <= MaxInlineWork || Markdig.Markdown.Parse(text, OnlyBlocks).Descendants<LeafBlock>()
+        return WorkFor(text) <= MaxInlineWork || Markdig.Markdown.Parse(text, MarkdownDialect.OnlyBlocks).Descendants<LeafBlock>()
             .Sum(block => WorkFor(string.Concat(block.Inline?.OfType<LiteralInline>().Select(literal => literal.Content.ToString()) ?? []))) <= MaxInlineWork;
 
-        static long WorkFor(string part) => (long)part.Length * part.Count(character => character is '*' or '_' or '~' or '^' or '=' or '+' or '[' or '(');
-    }
-
-    private static MarkdownPipeline WithoutInlines()
-    {
-        var builder = new MarkdownPipelineBuilder().DisableHtml();
-        builder.InlineParsers.Clear();
-        return builder.Build();
+        static long WorkFor(string part) => (long)part.Length * part.Count(character => character is '*' or '_' or '~' or '[' or '(');
     }
 
     private static bool IsWithin(int depth, ContainerBlock blocks) => depth > 0 && blocks.All(block => block switch
@@ -224,8 +209,8 @@ public static class Markdown
     }
 
     /// <summary>
-    /// Replaces invisible characters by marks in a frame. We do this in the finished HTML, because such characters also come from entities and also
-    /// occur in code, in addresses and in the titles of links.
+    /// Replaces invisible characters by marks in a frame. We do this in the finished HTML, because such characters also occur in code,
+    /// in addresses and in the titles of links.
     /// </summary>
     private static string MarkHidden(string html)
     {
@@ -246,18 +231,5 @@ public static class Markdown
         }
 
         return marked.ToString();
-    }
-
-    /// <summary>Replaces an image by a link to it, and a link with another scheme than http, https or mailto by its text.</summary>
-    private static void MakeHarmless(Inline link, string? url)
-    {
-        if (link is LinkInline { IsImage: true } image)
-            image.IsImage = false;
-        if (Uri.TryCreate(url, UriKind.Absolute, out var address) && address.Scheme is "http" or "https" or "mailto")
-            link.GetAttributes().AddProperty("rel", "nofollow noopener noreferrer");
-        else if (link is LinkInline)
-            link.ReplaceBy(new ContainerInline(), copyChildren: true);
-        else
-            link.ReplaceBy(new LiteralInline(url ?? ""));
     }
 }

@@ -82,7 +82,6 @@ internal sealed class MarkdownExcerpt
         ContainerInline container => Fits(container),
         LiteralInline literal => Fits(literal.Content.ToString(), cut => literal.Content = new StringSlice(cut)),
         CodeInline code => Fits(code.Content, cut => code.Content = cut),
-        HtmlEntityInline entity => Fits(entity.Transcoded.ToString(), cut => entity.Transcoded = new StringSlice(cut)),
         LineBreakInline => lines-- > 0,
         _ => true,
     };

@@ -28,13 +28,7 @@ internal class MarkdownText
     /// <param name="sign">The Markdown character of the emphasis, such as <c>*</c>.</param>
     /// <param name="count">How many of these characters are on each side.</param>
     /// <param name="text">The converted text without the emphasis.</param>
-    protected virtual string Emphasis(char sign, int count, string text) => (sign, count) switch
-    {
-        ('~', 2) => $"[deleted: {text}]",
-        // Without the sign, 10 to the power of 6 would be 106.
-        ('^', _) => "^" + text,
-        _ => text,
-    };
+    protected virtual string Emphasis(char sign, int count, string text) => sign == '~' ? $"[deleted: {text}]" : text;
 
     /// <param name="text">The converted text without the link.</param>
     /// <param name="url">A web address, or a mail address with <c>mailto:</c>.</param>
@@ -73,7 +67,6 @@ internal class MarkdownText
         ContainerInline container => Of(container),
         LiteralInline literal => Literal(literal.Content.ToString()),
         CodeInline code => Code(code.Content),
-        HtmlEntityInline entity => Literal(entity.Transcoded.ToString()),
         AutolinkInline link => Link(Literal(link.Url), link.IsEmail ? "mailto:" + link.Url : link.Url),
         LineBreakInline => "\n",
         TaskList task => task.Checked ? "[x]" : "[ ]",

@@ -17,10 +17,10 @@ public sealed partial class MarkdownTests
     [InlineData("3. three\n4. four\n\n   more", "3. three\n\n4. four\n\n   more")]
     [InlineData("- [x] tested\n- [ ] announced", "- [x] tested\n- [ ] announced")]
     [InlineData("See [the notes](https://example.com/notes) and https://example.com/x", "See the notes (https://example.com/notes) and https://example.com/x")]
-    [InlineData("<ann@example.com> [x](javascript:alert(1)) ![shot](https://example.com/a.png)", "ann@example.com x shot (https://example.com/a.png)")]
+    [InlineData("<ann@example.com> [x](javascript:alert(1)) ![shot](https://example.com/a.png)", "ann@example.com [x](javascript:alert(1)) shot (https://example.com/a.png)")]
     [InlineData("> quoted\n> twice\n\n---\n\n    code **as is**", "> quoted\n> twice\n\n----\n\n    code **as is**")]
     [InlineData("| a | b |\n|---|---|\n| 1 | **2** |", "a | b\n1 | 2")]
-    [InlineData("~~never~~ 10^6^ H~2~O &amp; \\*", "[deleted: never] 10^6 H2O & *")]
+    [InlineData("~~never~~ 10^6^ H~2~O &amp; \\*", "[deleted: never] 10^6^ H~2~O &amp; *")]
     [InlineData("<b>not bold</b>", "<b>not bold</b>")]
     public void Plain_text_has_the_same_content_without_markup(string markdown, string text) => Markdown.ToText(markdown, Most).ShouldBe(text);
 
@@ -190,6 +190,6 @@ public sealed partial class MarkdownTests
     [GeneratedRegex("<[^>]*>", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Tag();
 
-    [GeneratedRegex("""^<(/?(p|h[2-6]|ul|ol|li|em|strong|code|pre|blockquote|del|ins|sub|sup|mark|table|thead|tbody|tr|th|td|a)|(hr|br) /|a href="(https?://|mailto:)[^"]*"( title="[^"]*")? rel="nofollow noopener noreferrer"|code class="language-[^"]*"|ul class="contains-task-list"|li class="task-list-item"|ol start="\d+")>$""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
+    [GeneratedRegex("""^<(/?(p|h[2-6]|ul|ol|li|em|strong|code|pre|blockquote|del|table|thead|tbody|tr|th|td|a)|(hr|br) /|a href="(https?://|mailto:)[^"]*"( title="[^"]*")? rel="nofollow noopener noreferrer"|code class="language-[^"]*"|ul class="contains-task-list"|li class="task-list-item"|ol start="\d+")>$""", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Harmless();
 }
