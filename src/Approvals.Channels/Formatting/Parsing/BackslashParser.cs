@@ -35,9 +35,9 @@ internal sealed partial class BackslashParser : EscapeInlineParser
         var line = before[(before.LastIndexOf('\n') + 1)..];
         if (PathOrPattern().IsMatch(word) || Drive().IsMatch(line))
             return false;
-        // A bar is markup only in a table row, which has a bar between its cells or at its start.
+        // A bar is markup only in a table row, which starts with a bar or has a bar between spaces.
         if (wordEnd is [_, '|', ..])
-            return line is ['|', ..] || line.Contains("| ", StringComparison.Ordinal) || rest.Contains(" |", StringComparison.Ordinal);
+            return (line is ['|', ..] && line.Length < Reach) || line.Contains(" | ", StringComparison.Ordinal);
         return (wordEnd is [_, var sign, ..] && Markup.Contains(sign, StringComparison.Ordinal)) || EscapedListMark().IsMatch(word);
     }
 
