@@ -5,12 +5,9 @@ namespace Approvals.Domain.Tests.Combinations.Invariants;
 /// <summary>A vote that requests changes always rejects the request, and only an erasure removes its suggestion.</summary>
 internal static class ChangesEndRequest
 {
-    /// <summary>The reason of every such vote in the model.</summary>
-    public const string Feedback = "Ask for less";
-
     public static IEnumerable<string> Check(World world, TrackedRequest request)
     {
-        var wasRequested = request.Ledger.Events.Exists(recorded => recorded.Event is ApprovalEvent.VoteCast { Reason: Feedback });
+        var wasRequested = request.Ledger.Events.Exists(recorded => recorded.Event is ApprovalEvent.VoteCast { Reason: Operations.Feedback });
         var decision = (request.State as Approval.Decided)?.Decision;
         if (wasRequested != (decision is { Outcome: Outcome.Rejected, ReasonCode: ReasonCode.ChangesRequested }))
             yield return "The decision and the votes disagree about requested changes.";

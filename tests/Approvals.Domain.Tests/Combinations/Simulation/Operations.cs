@@ -2,7 +2,6 @@ using Approvals.Domain.Json;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Reporting;
-using Approvals.Domain.Tests.Combinations.Invariants;
 using Approvals.Domain.Voting;
 
 namespace Approvals.Domain.Tests.Combinations.Simulation;
@@ -11,6 +10,9 @@ namespace Approvals.Domain.Tests.Combinations.Simulation;
 /// <param name="hasHolds">True to add freezes, lifts, exemptions, start times and starts.</param>
 internal sealed class Operations(Random random, World world, bool hasHolds = false)
 {
+    /// <summary>The reason of every vote that requests changes.</summary>
+    public const string Feedback = "Ask for less";
+
     private static readonly int?[] Commits = [2, 3, 1, null, 3, 4, 2];
 
     private static readonly Operation[] General =
@@ -284,7 +286,7 @@ internal sealed class Operations(Random random, World world, bool hasHolds = fal
         var changes = new RequestedChanges { Suggestion = new RawJson("""{"/amount":1}""") };
         return Command(
             request, Voter(request), "requests changes",
-            by => new ApprovalCommand.CastVote(by, Verdict.Reject) { Reason = ChangesEndRequest.Feedback, Changes = changes });
+            by => new ApprovalCommand.CastVote(by, Verdict.Reject) { Reason = Feedback, Changes = changes });
     }
 
     private Step Retract()
