@@ -30,6 +30,8 @@ internal static class OpenApiOperations
         (ErrorKind.AlreadyDecided, [ErrorKind.InFlight, ErrorKind.AlreadyDecided]),
         (ErrorKind.NotDecided, [ErrorKind.InFlight, ErrorKind.NotDecided]),
         (ErrorKind.ChangeRefused, [ErrorKind.InFlight, ErrorKind.ChangeRefused]),
+        (ErrorKind.TooMany, [ErrorKind.InFlight, ErrorKind.AlreadyDecided, ErrorKind.TooMany]),
+        (ErrorKind.InvalidInputs, [ErrorKind.IdempotencyKeyReused, ErrorKind.CommentRequired, ErrorKind.InvalidInputs]),
         (ErrorKind.Expired, [ErrorKind.Expired, ErrorKind.Erased]),
     ];
 

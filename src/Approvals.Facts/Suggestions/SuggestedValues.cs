@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Common.Json;
@@ -75,7 +76,7 @@ public static class SuggestedValues
         return new RawJson(EmbeddedJson.Write(root, isIndented: false));
 
         static JsonNode? Step(JsonNode? node, string name) =>
-            node is JsonArray && int.TryParse(name, out var index) ? node.Item(index) : node.Member(name);
+            node is JsonArray && int.TryParse(name, CultureInfo.InvariantCulture, out var index) ? node.Item(index) : node.Member(name);
     }
 
     /// <summary>The canonical form would round a long number.</summary>

@@ -55,7 +55,7 @@ class Notices:
         """A call that never had to wait reports no comments."""
         if not self._was_pending:
             return
-        for comment in (approval.comments or [])[self._comments_seen :]:
+        for comment in (approval.comments or [])[self._comments_seen:]:
             self._comments_seen += 1
             if comment.by != approval.requester:
                 text = f"Comment from {comment.by}: {comment.text}"

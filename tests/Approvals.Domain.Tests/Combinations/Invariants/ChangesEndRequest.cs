@@ -7,7 +7,8 @@ internal static class ChangesEndRequest
 {
     public static IEnumerable<string> Check(World world, TrackedRequest request)
     {
-        var wasRequested = request.Ledger.Events.Exists(recorded => recorded.Event is ApprovalEvent.VoteCast { Reason: Operations.Feedback });
+        var votes = request.Ledger.Events.Select(recorded => recorded.Event).OfType<ApprovalEvent.VoteCast>();
+        var wasRequested = votes.Any(vote => vote.Reason == Operations.Feedback);
         var decision = (request.State as Approval.Decided)?.Decision;
         if (wasRequested != (decision is { Outcome: Outcome.Rejected, ReasonCode: ReasonCode.ChangesRequested }))
             yield return "The decision and the votes disagree about requested changes.";
