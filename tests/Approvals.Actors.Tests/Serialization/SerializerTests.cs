@@ -96,7 +96,8 @@ public sealed class SerializerTests : IAsyncLifetime
         ["erase.1"] = Execute(new ApprovalCommand.Erase(Ann, "Article 17")),
         ["pseudonymize.1"] = Execute(new ApprovalCommand.Pseudonymize(Ann, Principal.User("pat"), Principal.User("(erased 0a1b2c3d)"))),
         ["wake.1"] = Execute(new ApprovalCommand.RunDueTimers()),
-        ["reply.1"] = new CommandReply(Id, Commented(), null, Changed: true),
+        ["reply.1"] = new CommandReply(Id, WithEarlierComments(Commented()), null, Changed: true),
+        ["reply.1-could-vote"] = new CommandReply(Id, Commented(), null, Changed: true),
         ["reply.1-aliases"] = new CommandReply(Id, VotedWithAliases(), null, Changed: true),
         ["reply.1-refused"] = new CommandReply(
             Id, null, new Refusal(RefusalCode.InvalidInputs, "Two fields are wrong.", new Dictionary<string, string[]>(StringComparer.Ordinal) { ["ticket"] = ["is required"] }), Changed: false),
@@ -254,6 +255,10 @@ public sealed class SerializerTests : IAsyncLifetime
         var asked = CommandSteps.Create(Id, At, Some.Create(Request with { OtherStarters = [Principal.User("rita")] })).After;
         return CommandSteps.Next(asked, At, Some.Approve(Some.Ann with { Person = WithAliases with { Names = [new HeldName(Some.Ann.Self, HeldName.Always)] } })).After with { HeadHash = "head" };
     }
+
+    /// <summary>The state as a version before 0.7.0 stored it.</summary>
+    private static Approval WithEarlierComments(Approval approval) =>
+        approval with { Comments = [.. approval.Comments.Select(comment => comment with { CouldVote = null })] };
 
     private static Approval Commented()
     {
