@@ -107,11 +107,13 @@ public sealed class RequestChangesTests(RealService service) : IClassFixture<Rea
 
         string[] options = requestsChanges ? ["--request-changes"] : [];
         var id = (await pending.FirstAsync()).Id;
+        await ClientOf(Ann).CommentAsync(id, "Which ticket?\nIs it urgent?");
         await Run.Async(service, Ann, ["reject", $"{id}", "--reason", "Push to a branch instead, then ask again", .. options]);
 
         var denial = JsonNode.Parse(await hook)!["hookSpecificOutput"]!["permissionDecisionReason"]!.ToString();
         denial.ShouldContain(expected);
         denial.ShouldNotContain("Do not retry");
+        denial.ShouldMatch("\nComment from user:[^ ]+: Which ticket\\? Is it urgent\\?$");
     }
 
     [Fact]

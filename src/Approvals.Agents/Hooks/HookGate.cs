@@ -93,7 +93,7 @@ public sealed class HookGate(string agent, HookFormat format, IApprovalApi api, 
             var decided = await loop.RunAsync(gatedCall, cancellationToken).ConfigureAwait(false);
             if (decided.Status == ApprovalStatus.Approved && options.ReadScripts?.Invoke(call)?.Digest != scripts?.Digest)
                 return new HookAnswer(HookVerdict.Refuse, ChangedScript);
-            return GatedHookCall.IsUnanswered(decided) && !EndedInFreeze(decided) ? Late(call) : Judge(decided, body);
+            return GatedHookCall.IsUnanswered(decided) && !EndedInFreeze(decided) ? Late(call, decided) : Judge(decided, body);
         }
         catch (ApprovalsException frozen) when (frozen.Code == ErrorCodes.Frozen)
         {
@@ -149,9 +149,13 @@ public sealed class HookGate(string agent, HookFormat format, IApprovalApi api, 
         return body;
     }
 
-    private HookAnswer Late(HookCall call) => options.WhenLate == HookVerdict.AskThere && format.CanAskThere(call)
-        ? new HookAnswer(HookVerdict.AskThere, "The approval request timed out in the inbox.")
-        : new HookAnswer(HookVerdict.Refuse, "The tool call was denied because the approval request timed out. Ask the user before you try again.");
+    private HookAnswer Late(HookCall call, Approval unanswered)
+    {
+        const string Denied = "The tool call was denied because the approval request timed out. Ask the user before you try again.";
+        return options.WhenLate == HookVerdict.AskThere && format.CanAskThere(call)
+            ? new HookAnswer(HookVerdict.AskThere, RejectionAdvice.WithComments("The approval request timed out in the inbox.", unanswered))
+            : new HookAnswer(HookVerdict.Refuse, RejectionAdvice.WithComments(Denied, unanswered));
+    }
 
     private HookAnswer Judge(Approval approval, JsonObject body)
     {
@@ -164,7 +168,7 @@ public sealed class HookGate(string agent, HookFormat format, IApprovalApi api, 
                 : new HookAnswer(HookVerdict.Refuse, $"The tool call was denied because {page} is for a different call.");
         }
 
-        return new HookAnswer(HookVerdict.Refuse, Denial(approval, page));
+        return new HookAnswer(HookVerdict.Refuse, RejectionAdvice.WithComments(Denial(approval, page), approval));
     }
 
     /// <summary>The approvers' words come last, so that the model cannot take them for the words of the hook.</summary>

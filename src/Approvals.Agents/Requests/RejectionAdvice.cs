@@ -9,6 +9,7 @@ namespace Approvals.Agents.Requests;
 public static class RejectionAdvice
 {
     private const string FollowFeedback = "Do not repeat this call. Follow the feedback.";
+    private const int MostComments = 5;
 
     /// <returns>Null unless the request was rejected with a reason that the model can act on.</returns>
     public static string? Of(Approval decided)
@@ -28,6 +29,15 @@ public static class RejectionAdvice
             return Of(decided);
         var values = JsonSerializer.Serialize(suggestion, ToolJson.Types.JsonElement);
         return $"{Of(decided)} Approver's suggested values, by JSON Pointer: {values}";
+    }
+
+    /// <summary>Adds the latest comments to a denial, because a blocked call cannot receive them while it waits.</summary>
+    public static string WithComments(string denial, Approval approval)
+    {
+        var comments = approval.CommentsOfOthers.TakeLast(MostComments);
+        return string.Join('\n', comments.Select(comment => $"Comment from {comment.By}: {OneLine(comment.Text)}").Prepend(denial));
+
+        static string OneLine(string text) => HiddenCharacters.Mark(text.ReplaceLineEndings(" "));
     }
 
     /// <summary>The decision's reason without the suggested values, which the reason can shorten or mask.</summary>

@@ -10,8 +10,8 @@ public interface IRelatedRequests
 
     /// <summary>
     /// Returns the latest decisions on the same context or SQL, recent ones with the same title, the job's newer requests and previous
-    /// approval, the request that <see cref="Facts.Notices.RequestNotices.PreviousTag"/> names, and the latest request for changes that
-    /// this request follows, with its first answer.
+    /// approval, the request that <see cref="Facts.Notices.RequestNotices.PreviousTag"/> names and others that name it, and the latest
+    /// request for changes that this request follows, with its first answers.
     /// </summary>
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
     Task<IReadOnlyList<Approval>> FindAsync(Approval approval, CancellationToken cancellationToken);

@@ -150,7 +150,10 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
             { Status: "pending" } => $"the request is still pending. Call the tool again with exactly the same arguments to keep waiting. Approvers can decide at {page}",
             _ => Denial(approval, state),
         };
-        return refusal is null ? new Verdict(null, state) : new Verdict($"{refused}: {refusal}", state with { MayProceed = false, Next = $"{refused}: {refusal}" });
+        if (refusal is null)
+            return new Verdict(null, state);
+        var text = $"{refused}: {refusal}";
+        return new Verdict(RejectionAdvice.WithComments(text, approval), state with { MayProceed = false, Next = text });
     }
 
     /// <summary>The approvers' words come last, so that the model cannot take them for the words of the proxy.</summary>

@@ -44,7 +44,7 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     /// <param name="departed">The user who started the request, if they have been deactivated.</param>
     public IReadOnlyList<RequestNotice> List(Principal? departed, ShownNames names, CancellationToken cancellationToken)
     {
-        var repeated = AlreadyRan() ?? AlreadyApproved(names) ?? AlreadyWaiting();
+        var repeated = AlreadyRan() ?? AlreadyApproved(names) ?? AlreadyWaiting() ?? AlreadyResent();
         RequestNotice?[] notices =
             [Rejected(names, cancellationToken), Revoked(), repeated, Newer(), ChangedRun(), Departed(departed, names)];
         return [.. notices.OfType<RequestNotice>()];
@@ -65,6 +65,8 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
             return null;
         var isNewer = rejected.CreatedAt > approval.CreatedAt;
         var version = isNewer ? "A newer version of this request" : "An earlier version of this request";
+        if (IsNextAfter(rejected) && !IsPrevious(rejected) && !RequestSequence.RunSameProgram(approval, rejected))
+            version = "An earlier request with another command";
         var identical = HasSameTarget(rejected) ? "The same request" : "A request with the same content";
         var subject = IsIdentical(rejected) ? identical : version;
         if (!mayRead(rejected))
@@ -156,6 +158,21 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
         return new RequestNotice($"A request with the same content {state}") { Related = mayRead(twin) ? twin.Id : null };
     }
 
+    /// <summary>A rejected claim that is sent again twice, with different values, would otherwise be paid twice.</summary>
+    private RequestNotice? AlreadyResent()
+    {
+        if (approval.Request.Concurrency is not null || Rejection is not { } rejected || !IsPrevious(rejected))
+            return null;
+        var sibling = Known.Where(other => other.Request.Tags.GetValueOrDefault(PreviousTag) == rejected.Id.ToString())
+            .Where(other => IsApproved(other) || (other is Approval.Pending && other.CreatedAt <= approval.CreatedAt))
+            .MaxBy(IsApproved);
+        if (sibling is null)
+            return null;
+
+        var state = IsApproved(sibling) ? "was already approved" : "is already pending";
+        return new RequestNotice($"Another new version of the rejected request {state}") { Related = mayRead(sibling) ? sibling.Id : null };
+    }
+
     private string SubjectOfRun(Approval earlier)
     {
         if (IsSameAction(earlier))
@@ -223,7 +240,11 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
 
     /// <summary>True if this is the first answer to a request for changes that the reader may see.</summary>
     private bool IsNextAfter(Approval other) => RequestSequence.Follows(approval, other) && mayRead(other)
-        && !related.Any(between => between.Id.CompareTo(approval.Id) < 0 && RequestSequence.Answers(between, other));
+        && !related.Any(between => between.Id.CompareTo(approval.Id) < 0 && HasAnswered(between, other));
+
+    /// <summary>A call of another program does not take the feedback from the next call of the same program.</summary>
+    private bool HasAnswered(Approval between, Approval earlier) => RequestSequence.Answers(between, earlier)
+        && (RequestSequence.RunSameProgram(between, earlier) || !RequestSequence.RunSameProgram(approval, earlier));
 
     private bool IsPrevious(Approval other) =>
         HasSameRequester(other) && approval.Request.Tags.GetValueOrDefault(PreviousTag) == other.Id.ToString();

@@ -19,6 +19,10 @@ public static class RequestSequence
         or Approval.Decided { Decision.Outcome: Outcome.Approved }
         or Approval.Decided { Decision.Cause: Cause.Votes or Cause.Override };
 
+    /// <summary>One shell tool runs unrelated commands, so a call that starts another program may not be the answer.</summary>
+    /// <returns>True also if neither request has a command.</returns>
+    public static bool RunSameProgram(Approval request, Approval earlier) => ProgramOf(request.Request) == ProgramOf(earlier.Request);
+
     /// <summary>All calls of an agent share a workflow, so the tool takes precedence over the job.</summary>
     private static bool HaveSameSubject(ApprovalRequest request, ApprovalRequest earlier)
     {
@@ -27,7 +31,19 @@ public static class RequestSequence
             return false;
         if (tool is not null || request.Concurrency is not null)
             return true;
-        return request.WorkflowId is not null && request.WorkflowId == earlier.WorkflowId && request.JobId == earlier.JobId;
+        if (request.WorkflowId != earlier.WorkflowId || request.JobId != earlier.JobId)
+            return false;
+        return request.WorkflowId is not null || (ProgramOf(request) is { } program && program == ProgramOf(earlier));
+    }
+
+    /// <summary>The first word of the request's command; null if it has none.</summary>
+    private static string? ProgramOf(ApprovalRequest request)
+    {
+        var context = request.Context.Parse();
+        var call = context.Member("toolCall");
+        var command = (call.HasValue() ? call.Member("arguments") : context).Member("command");
+        var line = command.AsString() ?? command.Items().FirstOrDefault().AsString();
+        return line?.TrimStart().Split([' ', '\t', '\n'], count: 2)[0];
     }
 
     private static string? ToolOf(ApprovalRequest request) => request.Context.Parse().Member("toolCall").Member("name").AsString();

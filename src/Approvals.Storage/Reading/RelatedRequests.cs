@@ -33,6 +33,7 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
             groupKey = GroupKey.Of(request) ?? "",
             policy = request.Policy?.Name ?? "",
             previous = Guid.TryParse(request.Tags.GetValueOrDefault(RequestNotices.PreviousTag), out var named) ? named : approval.Id,
+            namesPrevious = $"%{named}%",
         };
         var found = await database.Lists.QueryAsync(sql, values, Read, cancellationToken);
         var related = found.OfType<Approval>().ToList();
@@ -43,7 +44,8 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
         var range = new { approval.Id, values.requester, values.workflowId, values.policy, after = changed.Id };
         var between = await database.Lists.QueryAsync(betweenSql, range, Read, cancellationToken);
         var answers = between.OfType<Approval>().Where(other => RequestSequence.Answers(other, changed));
-        return [.. related.UnionBy(answers.Take(1), other => other.Id)];
+        var firstOfEachKind = answers.DistinctBy(answer => RequestSequence.RunSameProgram(answer, changed));
+        return [.. related.UnionBy(firstOfEachKind, other => other.Id)];
     }
 
     public async Task<Approval.Decided?> FindPredecessorAsync(Approval approval, CancellationToken cancellationToken) =>
@@ -99,6 +101,15 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
                 SELECT r.id, r.request FROM approval_requests r WHERE @anyTitle AND r.requester = @requester AND r.status = 'pending'
                 ORDER BY r.deadline DESC, r.id DESC {limit}) n
               WHERE n.request LIKE @hash ORDER BY id LIMIT 2) duplicates
+            UNION SELECT id FROM (
+              SELECT id FROM recent n WHERE @previous <> @Id AND status = 'approved' AND requester = @requester
+                AND (SELECT r.request LIKE @namesPrevious FROM approval_requests r WHERE r.id = n.id)
+              ORDER BY decided_at DESC LIMIT 2) resent
+            UNION SELECT id FROM (
+              SELECT id FROM (
+                SELECT r.id, r.request FROM approval_requests r WHERE @previous <> @Id AND r.requester = @requester AND r.status = 'pending'
+                ORDER BY r.deadline DESC, r.id DESC {limit}) n
+              WHERE n.request LIKE @namesPrevious ORDER BY id LIMIT 2) resent_pending
             UNION {SameContentSql.Candidates(dialect)}
             UNION SELECT id FROM approval_requests WHERE id = @previous
             """;

@@ -202,6 +202,57 @@ public sealed class ChangeRequestPageTests(SharedBrowserTestHost shared) : IAsyn
         (await bob.TextAsync("/approvals/" + id)).ShouldNotMatch($"{Feedback}|requested changes");
     }
 
+    [Fact]
+    public async Task Call_of_another_program_does_not_take_the_feedback()
+    {
+        await RequestChangesAsync(await CallAsync("""{"command":"rm -rf build dist"}""", "Bash"));
+
+        var unrelated = await CallAsync("""{"command":"git status"}""", "Bash");
+        var alsoUnrelated = await CallAsync("""{"command":"git log"}""", "Bash");
+        var answer = await CallAsync("""{"command":"rm -rf dist build"}""", "Bash");
+        var later = await CallAsync("""{"command":"rm notes.txt"}""", "Bash");
+
+        (await ann.TextAsync("/approvals/" + unrelated)).ShouldContain("requested changes to an earlier request with another command");
+        (await ann.TextAsync("/approvals/" + alsoUnrelated)).ShouldNotContain(Feedback);
+        (await ann.TextAsync("/approvals/" + answer)).ShouldContain(Feedback);
+        (await ann.TextAsync("/approvals/" + later)).ShouldNotContain(Feedback);
+    }
+
+    [Fact]
+    public async Task Corrected_command_has_the_feedback_without_a_job_or_group()
+    {
+        await RequestChangesAsync(await RunAsync("./scale.sh", "10"));
+
+        (await ann.TextAsync("/approvals/" + await RunAsync("./backup.sh", "3"))).ShouldNotContain(Feedback);
+        (await ann.TextAsync("/approvals/" + await RunAsync("./scale.sh", "3"))).ShouldContain(Feedback);
+
+        Task<string> RunAsync(params string[] command) =>
+            CreateAsync(new { title = string.Join(' ', command), approvers = new[] { Ann }, context = new { command } });
+    }
+
+    [Fact]
+    public async Task Claim_that_is_sent_again_twice_names_the_other_version()
+    {
+        var original = await ClaimAsync(900, previous: null);
+        await RequestChangesAsync(original);
+        var first = await ClaimAsync(880, original);
+        var second = await ClaimAsync(780, original);
+        (await ann.TextAsync("/approvals/" + first)).ShouldNotContain("Another new version");
+        (await ann.TextAsync("/approvals/" + second)).ShouldContain("Another new version of the rejected request is already pending");
+
+        (await ann.CallAsync(HttpMethod.Post, $"/api/approvals/{first}/approve")).Status.ShouldBe(200);
+
+        (await ann.TextAsync("/approvals/" + second)).ShouldContain("Another new version of the rejected request was already approved");
+
+        Task<string> ClaimAsync(int amount, string? previous) => CreateAsync(new
+        {
+            title = $"Claim of {amount}",
+            approvers = new[] { Ann },
+            context = new { amount },
+            tags = previous is null ? null : new Dictionary<string, string> { ["previous-request"] = previous },
+        });
+    }
+
     private static string AddressOf(string id) => $"/approvals/{id}/request-changes";
 
     private async Task<BrowserResponse> RequestChangesAsync(string id, params (string Name, string Value)[] typed) =>
