@@ -283,6 +283,9 @@ public abstract record Approval
         /// <summary>The result of the latest attempt; null until that attempt reports one, even if an earlier attempt has.</summary>
         public ReportedResult? CurrentResult => LatestAttempt is { HasResult: false } ? null : Result;
 
+        /// <summary>True if the latest attempt has reported a failure.</summary>
+        public bool HasFailed => CurrentResult?.Outcome == ResultOutcome.Failed;
+
         /// <summary>True if the action has started, but no run has used up the approval.</summary>
         public bool IsStartedWithoutClaim => LatestAttempt is not null && CollectedAt is null && Redemptions.Count == 0;
 

@@ -3,8 +3,6 @@ namespace Approvals.Client.Starting;
 /// <summary>The approvals under which the current code runs. The server uses them to keep an action from waiting for itself.</summary>
 internal static class EnclosingApprovals
 {
-    public const string Header = "Enclosing-Approvals";
-
     /// <summary>The environment variable that passes the IDs to a child process.</summary>
     public const string Variable = "APPROVALS_ENCLOSING_IDS";
 
@@ -15,7 +13,7 @@ internal static class EnclosingApprovals
     /// <summary>Adds an approval until the calling async method returns.</summary>
     public static void Enter(Guid id) => InProcess.Value = [.. InProcess.Value ?? [], id];
 
-    /// <summary>The value of <see cref="Header"/>, and of <see cref="Variable"/> for a child process, outermost first.</summary>
+    /// <summary>The value of the request header, and of <see cref="Variable"/> for a child process, outermost first.</summary>
     /// <param name="environment">Reads an environment variable; null for the environment of this process.</param>
     /// <returns>Null if no approval encloses the current code.</returns>
     public static string? Value(Func<string, string?>? environment = null)

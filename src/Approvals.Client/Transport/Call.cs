@@ -5,7 +5,6 @@ using System.Net.Http.Headers;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using Approvals.Client.Starting;
 
 namespace Approvals.Client.Transport;
 
@@ -33,7 +32,7 @@ internal sealed record Call(HttpMethod Method, string Path, byte[]? Body = null,
     /// <summary>Ends a long poll as soon as the request has a later version. Servers before 0.7.0 ignore it.</summary>
     public int? KnownVersion { get; init; }
 
-    /// <summary>The value of the header <see cref="EnclosingApprovals.Header"/>.</summary>
+    /// <summary>The value of the header <c>Enclosing-Approvals</c>.</summary>
     public string? Enclosing { get; init; }
 
     /// <summary>Throws an <see cref="ApprovalsException"/> for a successful response that must not be accepted.</summary>
@@ -61,7 +60,7 @@ internal sealed record Call(HttpMethod Method, string Path, byte[]? Body = null,
         if (KnownVersion is { } known)
             request.Headers.Add("Approval-Known-Version", known.ToString(CultureInfo.InvariantCulture));
         if (Enclosing is not null)
-            request.Headers.Add(EnclosingApprovals.Header, Enclosing);
+            request.Headers.Add("Enclosing-Approvals", Enclosing);
         if (Body is not null)
             request.Content = new WatchedBody(this, Body) { Headers = { ContentType = new MediaTypeHeaderValue("application/json") } };
         return request;

@@ -1,7 +1,6 @@
 using Approvals.Domain.Holds;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Reporting;
 
 namespace Approvals.Domain.Starting;
 
@@ -103,7 +102,7 @@ public static class StartRules
     {
         if (!command.ReportsResult || approval.AttemptCount == 0)
             return false;
-        if (approval.CurrentResult?.Outcome == ResultOutcome.Failed)
+        if (approval.HasFailed)
             return true;
         // Released programs may replay a step any number of times, so the limit ends only their record.
         if (!command.LeavesUnclaimed || approval.AttemptCount >= Limits.Attempts)

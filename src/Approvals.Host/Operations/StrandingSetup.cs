@@ -1,6 +1,7 @@
 using Approvals.Application.Changes;
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.OutOfOffice;
+using Approvals.Application.Preferences;
 using Approvals.Application.Scim;
 using Approvals.Application.Setup;
 using Approvals.Application.Silence;

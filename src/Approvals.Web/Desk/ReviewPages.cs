@@ -1,6 +1,5 @@
 using Approvals.Application.Notifications;
 using Approvals.Web.ArtifactReview;
-using Approvals.Web.ChangeRequests;
 using Approvals.Web.Errors;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;

@@ -1,9 +1,8 @@
 using System.Text.Json;
-using Approvals.Agents.ToolCalls;
 using Approvals.Client.Contracts;
 using Approvals.Common.Text;
 
-namespace Approvals.Agents.Requests;
+namespace Approvals.Agents.ToolCalls;
 
 /// <summary>What the hook, the proxy and the MCP tools tell a model after a rejection.</summary>
 public static class RejectionAdvice

@@ -5,20 +5,18 @@ using Approvals.Domain.Requests;
 using Approvals.Http.Addresses;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
-using Approvals.Web.Desk;
+using Approvals.Web.ChangeRequests;
 using Approvals.Web.Errors;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
 using Approvals.Web.Review;
 
-namespace Approvals.Web.ChangeRequests;
+namespace Approvals.Web.Desk;
 
 /// <summary>The page on which an approver requests changes. Its fields need more room than the decision bar has.</summary>
 internal static class ChangeRequestPages
 {
-    public const string Segment = "/request-changes";
-
-    private const string Route = "/approvals/{id}" + Segment;
+    private const string Route = "/approvals/{id}" + ChangeRequestModel.Segment;
 
     public static void MapChangeRequests(this RouteGroupBuilder pages)
     {

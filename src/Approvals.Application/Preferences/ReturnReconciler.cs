@@ -1,11 +1,11 @@
 using Approvals.Application.Access;
 using Approvals.Application.Changes;
 using Approvals.Application.Cluster;
+using Approvals.Application.OutOfOffice;
 using Approvals.Application.People;
-using Approvals.Application.Preferences;
 using Approvals.Application.Timers;
 
-namespace Approvals.Application.OutOfOffice;
+namespace Approvals.Application.Preferences;
 
 /// <summary>
 /// Gives unused votes back to users whose absence has reached its end date. It runs on the node that hosts shard 0. Its first run covers
