@@ -25,6 +25,7 @@ public sealed class DescriptionTests(SqliteServices services) : IClassFixture<Sq
     private static readonly User Ci = User.Of("ci@company.com", ["requester"]);
     private static readonly User Ann = User.Approver("ann@company.com", "security");
     private static readonly User Bob = User.Approver("bob@company.com", "security");
+    private static readonly User Carl = User.Approver("carl@company.com");
     private static readonly User Root = User.Of("root@company.com", ["operator", "requester"]);
 
     private Service service = services.One;
@@ -63,7 +64,7 @@ public sealed class DescriptionTests(SqliteServices services) : IClassFixture<Sq
         await Call(200, Ann, "POST /api/approvals/{id}/delegate", id, new { to = "user:carl@company.com" });
         await Call(200, Ann, "DELETE /api/approvals/{id}/delegate", id);
         await Call(200, Root, "POST /api/approvals/{id}/replace", id, new { from = "user:bob@company.com", to = "user:carl@company.com" });
-        await Call(200, Bob, "DELETE /api/approvals/{id}/delegate", id);
+        await Call(403, Bob, "DELETE /api/approvals/{id}/delegate", id);
         await Call(200, Ann, "POST /api/approvals/{id}/approve", id, new { comment = "Fine.", inputs = new { ticket = "CHG-1" } });
         await Call(200, Ann, "DELETE /api/approvals/{id}/vote", id);
         await Call(200, Ann, "GET /api/approvals/{id}/vote-warning", id);
@@ -71,7 +72,7 @@ public sealed class DescriptionTests(SqliteServices services) : IClassFixture<Sq
         await Call(200, Ann, "GET /api/approvals/{id}/content", id);
         await Call(202, Ci, "POST /api/approvals/{id}/remind", id);
         await Call(200, Ann, "GET /api/approvals/pending", query: "?mine=true&limit=5");
-        await Call(200, Bob, "POST /api/approvals/{id}/reject", id, new { reason = "Not today." });
+        await Call(200, Carl, "POST /api/approvals/{id}/reject", id, new { reason = "Not today." });
         await Call(409, Ann, "POST /api/approvals/{id}/approve", id);
         await Call(200, Ci, "GET /api/approvals/{id}/decision", id);
         await Call(200, Ci, "POST /api/approvals/{id}/collect", id);
