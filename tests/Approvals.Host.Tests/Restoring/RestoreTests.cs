@@ -258,7 +258,7 @@ public sealed class RestoreTests
     {
         await using var server = new RestoredSite("sqlite");
         await server.StartAsync();
-        var path = await AskAsync(server, new { title = "Deploy", approvers = (string[])["user:ann"] });
+        var path = await AskAsync(server, new { title = "Deploy", concurrency = "production", approvers = (string[])["user:ann"] });
         await SendAsync(server, Ann, HttpMethod.Post, path + "/approve");
         await SendAsync(server, Root, HttpMethod.Post, path + "/start", new { claim = false });
         await server.Site.SqlAsync("UPDATE approval_requests SET state = json_remove(state, '$.latestAttempt')");
