@@ -1,8 +1,8 @@
 namespace Approvals.Cluster.Tests.History.Checks;
 
 /// <summary>
-/// A timeout passes a stage exactly if silent approvers complete it and nobody has rejected. It can blame an outage only if a fault
-/// overlapped the final period.
+/// A timeout passes a stage exactly if silent approvers complete it, nobody has rejected, and no approver has commented without
+/// approving. It can blame an outage only if a fault overlapped the final period.
 /// </summary>
 internal static class TimeoutCheck
 {
@@ -31,10 +31,24 @@ internal static class TimeoutCheck
         return actual == expected ? null : $"a timeout was to make it {expected}";
     }
 
+    private static bool HasOpenComment(ApprovalReplay replay, ReplayedState before) => replay.EventsOf("commented")
+        .Where(comment => comment.Version <= before.Version && before.VoteOf(comment.Text("by")!)?.Verdict != "approve")
+        .Any(comment => CouldVote(replay, comment.Text("by")!, replay.At(comment.Version)!));
+
+    /// <summary>True if the person could vote in the open or a later stage.</summary>
+    private static bool CouldVote(ApprovalReplay replay, string person, ReplayedState state)
+    {
+        var rights = replay.VotingRightsOf(person, state);
+        if (person == replay.Requester || rights.Count == 0)
+            return false;
+        var stages = Enumerable.Range(state.Stage, replay.Stages.Count - state.Stage);
+        return stages.Any(stage => NaiveRule.MayCount(replay, state with { Stage = stage }, rights));
+    }
+
     /// <summary>The teams of the load have enough members for all stages together, so an earlier silence takes nobody away.</summary>
     private static bool IsCompletedBySilence(ApprovalReplay replay, ReplayedState before, DateTimeOffset start, CheckedRun run)
     {
-        if (before.Votes.Any(vote => vote.Verdict == "reject"))
+        if (before.Votes.Any(vote => vote.Verdict == "reject") || HasOpenComment(replay, before))
             return false;
         var first = replay.States.Last(state => state.Version <= before.Version && state.At <= start).Version;
         var period = replay.States.Where(state => state.Version >= first && state.Version <= before.Version).ToList();
