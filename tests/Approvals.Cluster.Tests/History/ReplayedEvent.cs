@@ -9,6 +9,9 @@ internal sealed record ReplayedEvent(int Version, string Type, DateTimeOffset At
     public bool IsTimeout => Event.Member("afterSilence") is not null
         || Type == "decided" && Text("cause") == "timeout" && Event.Member("by")?.GetArrayLength() is null or 0;
 
+    /// <summary>True if a deadline opened the next stage or approved the request.</summary>
+    public bool IsApprovingTimeout => IsTimeout && Text("outcome") != "rejected";
+
     public string? Text(string member) =>
         Event.TryGetProperty(member, out var value) && value.ValueKind == JsonValueKind.String ? value.GetString() : null;
 
