@@ -3,7 +3,9 @@ using Approvals.Api.Commands;
 using Approvals.Application;
 using Approvals.Application.Gateway;
 using Approvals.Application.Lifecycle;
+using Approvals.Application.Silence;
 using Approvals.Domain.Creation;
+using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Host.Auth;
@@ -56,9 +58,11 @@ public sealed class WarmUp(
     {
         // This caller has no role, so it may create nothing, and the approval that it asks for does not exist.
         var unknown = $"/api/approvals/{Guid.CreateVersion7()}";
+        await AskAsync(pipeline, 404, "GET", unknown, null, cancellationToken);
+        // A node runs timers before it is ready, so this comes early. It needs the database's time, which the call above has read.
+        await TimeOutAsync(cancellationToken);
         await AskAsync(pipeline, 403, "POST", "/api/approvals", """{"title":"Warm-up","approvers":["user:warm-up"]}""", cancellationToken);
         await AskAsync(pipeline, 404, "POST", unknown + "/approve", "{}", cancellationToken);
-        await AskAsync(pipeline, 404, "GET", unknown, null, cancellationToken);
         await AskAsync(pipeline, 404, "GET", unknown + "/decision", null, cancellationToken);
         await AskAsync(pipeline, 200, "GET", "/api/approvals/pending", null, cancellationToken);
         await DecideAsync(cancellationToken);
@@ -83,13 +87,33 @@ public sealed class WarmUp(
             throw new InvalidOperationException($"{method} {path} returned {context.Response.StatusCode}");
     }
 
+    /// <summary>An approving timeout is rare, so without this the first one on each node would wait for the compiler.</summary>
+    private async Task TimeOutAsync(CancellationToken cancellationToken)
+    {
+        await using var scope = scopes.CreateAsyncScope();
+        var rule = new Rule([Voter, Principal.Group("warm-up")], 1);
+        var request = Validate(scope.ServiceProvider) with
+        {
+            Stages = [new Stage("first", [rule]), new Stage("second", [rule])],
+            TimeoutMs = 60_000,
+            TimeoutAction = TimeoutAction.Approve,
+        };
+        var reader = scope.ServiceProvider.GetRequiredService<ISilenceEvidenceReader>();
+        await dryRun.TimeOutAsync(request, new Caller(Voter, [], Roles.Approver), reader, cancellationToken);
+    }
+
+    private static ApprovalRequest Validate(IServiceProvider services)
+    {
+        var create = new CreateApprovalRequest { Title = "Warm-up", Approvers = [Voter.Text] };
+        var (request, _) = CreateRequestValidator.Validate(create, Self, services.GetRequiredService<RequestDefaults>());
+        return request!;
+    }
+
     /// <summary>Runs what the requests above do not reach: the writing of a create and of a vote, and the answer to them.</summary>
     private async Task DecideAsync(CancellationToken cancellationToken)
     {
         await using var scope = scopes.CreateAsyncScope();
-        var create = new CreateApprovalRequest { Title = "Warm-up", Approvers = [Voter.Text] };
-        var (request, _) = CreateRequestValidator.Validate(create, Self, scope.ServiceProvider.GetRequiredService<RequestDefaults>());
-        var decided = await dryRun.RunAsync(request!, new Caller(Voter, [], Roles.Approver), cancellationToken);
+        var decided = await dryRun.RunAsync(Validate(scope.ServiceProvider), new Caller(Voter, [], Roles.Approver), cancellationToken);
         var context = new DefaultHttpContext { RequestServices = scope.ServiceProvider, RequestAborted = cancellationToken };
         context.Response.Body = new MemoryStream();
         await new ApprovalAnswer(decided).ExecuteAsync(context);

@@ -1,9 +1,13 @@
 using Approvals.Application.Gateway;
 using Approvals.Application.Lifecycle;
+using Approvals.Application.Silence;
+using Approvals.Domain;
+using Approvals.Domain.Requests;
 using Approvals.Host.Operations;
 using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
 using Approvals.Http.Authentication;
+using Approvals.Testing;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -25,6 +29,22 @@ public sealed class WarmUpTests
         var counted = (await service.GetAsync(auditor, "/api/approvals/statistics")).Expect(200);
         counted.Json.GetProperty("total").GetInt32().ShouldBe(0);
         (await service.GetAsync(auditor, "/api/approvals/pending")).Expect(200).Text.ShouldNotContain("Warm-up");
+    }
+
+    [Fact]
+    public async Task Timeout_of_the_warm_up_passes_every_stage_and_stores_nothing()
+    {
+        await using var service = new Service("sqlite", null);
+        await service.Services.GetRequiredService<Readiness>().WhenWarm.WaitAsync(Patience);
+        var stage = Some.Request(min: 1).Stages[0];
+        var request = Some.Request(action: TimeoutAction.Approve) with { Stages = [stage, stage with { Name = "second" }] };
+        var reader = service.Services.GetRequiredService<ISilenceEvidenceReader>();
+
+        var state = await service.Services.GetRequiredService<DryRun>().TimeOutAsync(request, Some.Ann, reader, default);
+
+        state.ShouldBeOfType<Approval.Decided>().Decision.Outcome.ShouldBe(Outcome.Approved);
+        state.Stage.ShouldBe(1);
+        (await service.GetAsync(User.Of("auditor@example.com", ["auditor"]), $"/api/approvals/{state.Id}")).Expect(404);
     }
 
     [Theory]
