@@ -38,7 +38,7 @@ internal static class EntityHosting
     {
         var gateway = services.GetRequiredService<ApprovalGateway>();
         var entities = services.GetRequiredService<EntityServices>();
-        LocalEntities.StartDeadLetterResponder(system);
+        LocalEntities.StartDeadLetterResponder(system, entities);
         LocalEntities.StartPassivation(system, entities);
         gateway.AttachCluster(new ClusterRoute(new RouteServices
         {

@@ -10,6 +10,9 @@ internal sealed class ActiveEntities(TimeProvider time)
 
     public int Count => all.Count;
 
+    /// <summary>Visits every entity, so that queuing a command needs no shared counter.</summary>
+    public int CountQueued() => all.Sum(entry => entry.Value.Queued);
+
     public ActiveEntity Add(Guid id, IActorRef self) => all[id] = new ActiveEntity(id, self, time.GetTimestamp());
 
     /// <summary>Removes only this entity, because its successor may already have begun under the same id.</summary>

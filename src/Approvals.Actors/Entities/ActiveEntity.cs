@@ -6,6 +6,7 @@ internal sealed class ActiveEntity(Guid id, IActorRef self, long lastUsed)
 {
     private long lastUsed = lastUsed;
     private volatile bool isTerminal = true;
+    private volatile int queued;
 
     public Guid Id => id;
 
@@ -18,6 +19,13 @@ internal sealed class ActiveEntity(Guid id, IActorRef self, long lastUsed)
     {
         get => isTerminal;
         set => isTerminal = value;
+    }
+
+    /// <summary>The number of commands that wait for the entity's current write or read.</summary>
+    public int Queued
+    {
+        get => queued;
+        set => queued = value;
     }
 
     public void Use(long now) => Volatile.Write(ref lastUsed, now);

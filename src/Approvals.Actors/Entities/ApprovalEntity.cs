@@ -129,6 +129,7 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
             waiting.Add(request);
         else
             request.Fail(CommandFailure.Overloaded, QueueFull);
+        active.Queued = waiting.Count;
     }
 
     /// <summary>Decides the commands immediately, unless evidence must be read first.</summary>
@@ -144,6 +145,7 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
         }
 
         waiting = requests;
+        active.Queued = waiting.Count;
         evidenceRead = new EvidenceRead();
         evidenceRead.Start(state!, services, now, Self);
     }
@@ -335,6 +337,7 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
 
     protected override void PostRestart(Exception reason)
     {
+        services.Meters.RecordRestart(reason);
         rejected = reason as WriteRejectedException;
         // Another writer was first, so the approval is active there. A stand-in answers the commands that it has received, and stops.
         if (rejected is not null && services.IsStandIn)
@@ -366,6 +369,7 @@ internal sealed class ApprovalEntity : UntypedPersistentActor, IWithTimers
     {
         var taken = waiting;
         waiting = [];
+        active.Queued = 0;
         return taken;
     }
 

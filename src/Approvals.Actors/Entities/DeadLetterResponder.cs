@@ -7,9 +7,9 @@ namespace Approvals.Actors.Entities;
 /// <summary>
 /// Answers commands that no entity took, because the entity stopped while they were in its mailbox: it could not recover, or one of its writes had
 /// failed. None of them was started, so nothing was done. Without this answer the gateway would wait for the whole time limit and then report an
-/// unknown outcome.
+/// unknown outcome. It also counts all dead letters.
 /// </summary>
-internal sealed class DeadLetterResponder : UntypedActor
+internal sealed class DeadLetterResponder(EntityMeters meters) : UntypedActor
 {
     protected override void OnReceive(object message)
     {
@@ -20,7 +20,11 @@ internal sealed class DeadLetterResponder : UntypedActor
                 OnReceive(dropped);
                 break;
             case AllDeadLetters { Message: ExecuteCommand command } dead:
+                meters.RecordDeadLetter(command);
                 dead.Sender.Tell(new CommandFailed(command.ApprovalId, CommandFailure.NotTaken, "The approval's actor stopped before it handled this command."));
+                break;
+            case AllDeadLetters other:
+                meters.RecordDeadLetter(other.Message);
                 break;
         }
     }

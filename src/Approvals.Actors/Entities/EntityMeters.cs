@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using Approvals.Actors.Messages;
 using Approvals.Application.Statistics;
 using Approvals.Domain;
 
@@ -23,6 +24,12 @@ internal sealed class EntityMeters : IDisposable
     private readonly Histogram<double> timeToDecision;
     private readonly Histogram<double> timerLateness;
 
+    // These counters are observed, so that their series start at 0 and Prometheus sees the first event as an increase.
+    private long restartsAfterConflict;
+    private long restartsAfterError;
+    private long deadCommands;
+    private long otherDeadLetters;
+
     public EntityMeters(ActiveEntities active, StateReads reads)
     {
         commits = meter.CreateCounter<long>("approvals.commits", description: "Number of writes and version checks accepted by the journal.");
@@ -38,7 +45,16 @@ internal sealed class EntityMeters : IDisposable
         meter.CreateObservableGauge("approvals.actors.active", () => active.Count, description: "Number of approval requests held in memory on this node.");
         meter.CreateObservableGauge("approvals.actors.recovering", () => reads.Count, description: "Number of approval requests being loaded into memory on this node.");
         meter.CreateObservableGauge("approvals.actors.stand_ins", () => StandIns?.Count ?? 0, description: "Number of temporary actors on this node that handle requests while their shard is unreachable.");
+        meter.CreateObservableGauge(
+            "approvals.commands.queued", () => active.CountQueued() + (StandIns?.CountQueued() ?? 0),
+            description: "Number of commands on this node that wait for a write or read of the same request.");
+        meter.CreateObservableCounter(
+            "approvals.actors.restarts", MeasureRestarts, description: "Number of times that a request's actor restarted, by cause.");
+        meter.CreateObservableCounter(
+            "approvals.actors.dead_letters", MeasureDeadLetters, description: "Number of messages that did not reach their actor.");
     }
+
+    public Meter Meter => meter;
 
     /// <summary>The stand-ins on this node; null without a cluster.</summary>
     public ActiveEntities? StandIns { get; set; }
@@ -66,7 +82,32 @@ internal sealed class EntityMeters : IDisposable
         decidedAgain.Add(commit.Requests.Count);
     }
 
+    public void RecordRestart(Exception reason)
+    {
+        if (reason is WriteRejectedException)
+            Interlocked.Increment(ref restartsAfterConflict);
+        else
+            Interlocked.Increment(ref restartsAfterError);
+    }
+
+    public void RecordDeadLetter(object message)
+    {
+        if (message is ExecuteCommand)
+            Interlocked.Increment(ref deadCommands);
+        else
+            Interlocked.Increment(ref otherDeadLetters);
+    }
+
     public void Dispose() => meter.Dispose();
+
+    private static Measurement<long> Measure(ref long count, string label, string value) =>
+        new(Volatile.Read(ref count), new KeyValuePair<string, object?>(label, value));
+
+    private IEnumerable<Measurement<long>> MeasureRestarts() =>
+        [Measure(ref restartsAfterConflict, "cause", "conflict"), Measure(ref restartsAfterError, "cause", "error")];
+
+    private IEnumerable<Measurement<long>> MeasureDeadLetters() =>
+        [Measure(ref deadCommands, "message", "command"), Measure(ref otherDeadLetters, "message", "other")];
 
     private void Record(RecordedEvent recorded, Approval approval)
     {

@@ -11,7 +11,7 @@ internal static class LocalEntities
     /// <returns>The parent, which receives every command.</returns>
     public static IActorRef Start(ActorSystem system, EntityServices services)
     {
-        StartDeadLetterResponder(system);
+        StartDeadLetterResponder(system, services);
         StartPassivation(system, services);
         return system.ActorOf(PropsOf(() => new EntityParent(id => Entity(id, services), services.Log, int.MaxValue)), "approvals");
     }
@@ -19,10 +19,10 @@ internal static class LocalEntities
     /// <summary>
     /// Starts one <see cref="DeadLetterResponder"/> for the actor system, because it answers commands that were sent to any of the actors.
     /// </summary>
-    public static void StartDeadLetterResponder(ActorSystem system)
+    public static void StartDeadLetterResponder(ActorSystem system, EntityServices services)
     {
         // Subscribed here and not when the actor has started, so that commands that are lost before its start are answered too.
-        var dead = system.ActorOf(PropsOf(() => new DeadLetterResponder()), "dead-commands");
+        var dead = system.ActorOf(PropsOf(() => new DeadLetterResponder(services.Meters)), "dead-commands");
         system.EventStream.Subscribe(dead, typeof(DeadLetter));
         system.EventStream.Subscribe(dead, typeof(Dropped));
     }

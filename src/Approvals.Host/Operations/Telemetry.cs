@@ -10,6 +10,7 @@ using Approvals.Application.Reading;
 using Approvals.Domain.Principals;
 using Approvals.Host.Configuration;
 using Approvals.Http.Requests;
+using Approvals.Storage;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using OpenTelemetry;
@@ -46,6 +47,8 @@ public static class Telemetry
                     exporter.TargetInfoEnabled = false;
                     exporter.ScrapeResponseCacheDurationMilliseconds = 0;
                 }));
+        if (settings.Database.Provider == DatabaseOptions.Postgres)
+            telemetry.WithMetrics(metrics => metrics.AddInstrumentation<PoolMeters>());
         if (settings.OtlpEndpoint is null)
             return;
         telemetry.WithMetrics(metrics => metrics.AddOtlpExporter());
@@ -158,7 +161,7 @@ public sealed class ServiceGauges : BackgroundService
     /// <param name="moving">Null without a cluster.</param>
     public ServiceGauges(
         Readiness readiness, IBacklogReader backlogs, IKnownPeopleStore people, IShards shards, EventStreamReader events, BackgroundLoop loop, TimeProvider time,
-        IDatabaseUsageReader usageReader, IStartGroups groups, ClusterMembers? cluster = null, HostedShards? moving = null)
+        IDatabaseUsageReader usageReader, IStartGroups groups, Node self, ClusterMembers? cluster = null, HostedShards? moving = null)
     {
         (this.readiness, this.backlogs, this.people, this.loop, this.time) = (readiness, backlogs, people, loop, time);
         this.usageReader = usageReader;
@@ -177,6 +180,9 @@ public sealed class ServiceGauges : BackgroundService
             "approvals.database.size", MeasureSize, "By", "Size of the database, without its write-ahead log.");
         meter.CreateObservableGauge<long>(
             "approvals.database.disk_free", MeasureFreeDisk, "By", "Free space on the disk of the SQLite database. Absent on PostgreSQL.");
+        var version = new KeyValuePair<string, object?>("version", self.Version);
+        meter.CreateObservableGauge(
+            "approvals.build.info", () => new Measurement<int>(1, version), description: "Always 1. The label holds the server version.");
         // The name that other programs have for it. It tells two starts apart also when Prometheus sees each process only once.
         meter.CreateObservableGauge("process.start_time", () => StartedAt, "s", "Start time of the process, in seconds since the Unix epoch.");
         meter.CreateObservableGauge("approvals.events.lag", () => events.Lag.TotalSeconds, "s", "Time that this node's event stream has been waiting for a gap in the journal to close.");

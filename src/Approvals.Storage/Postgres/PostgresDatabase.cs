@@ -104,18 +104,18 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
         single.MaxAutoPrepare = 0;
         recorder = new PostgresPool(Open(single, ServerLimits(factor))) { Commits = Commits };
         Rewinds = new RewindWatch(Commits, recorder, log);
-        var requests = Open(Settings(connectionString, factor, connections: 8), KeptPlans(factor), Sharing, Rewinds);
+        var requests = Open(Settings(connectionString, factor, connections: 8), KeptPlans(factor), Sharing, Rewinds, PoolNames.Requests);
         Requests = new PostgresPool(requests) { OnOutage = BeginOutage, Commits = Commits };
         States = new PostgresPool(requests, reads) { CallLimit = (TimeLimits.Scale(TimeSpan.FromSeconds(AnswerSeconds + 1.5)), time) };
         Lists = OpenLists(connectionString, reads, factor: factor, sharing: Sharing, rewinds: Rewinds);
         // Without the breaker, because it may choose a report to test the server, and would refuse all other reads until the report ends. The time is
         // shorter than that after which proxies usually give up a request.
-        Reports = OpenLists(connectionString, breaker: null, maxConnections: 2, seconds: 20, factor, Sharing, Rewinds);
+        Reports = OpenLists(connectionString, breaker: null, maxConnections: 2, seconds: 20, factor, Sharing, Rewinds, PoolNames.Reports);
         // Heartbeats reveal an outage even when no call reaches a breaker, because the node is idle or every call fails during authentication.
         backgroundGauge = new RefusingGauge("background", () => isBackgroundFailing);
         // A database that has accepted a write answers checks and reads too.
         Background = new PostgresPool(
-            Open(Settings(connectionString, factor, connections: 3), ServerLimits(factor), Sharing, Rewinds),
+            Open(Settings(connectionString, factor, connections: 3), ServerLimits(factor), Sharing, Rewinds, PoolNames.Background),
             afterWrite: async () =>
             {
                 isBackgroundFailing = false;
@@ -128,7 +128,8 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
             OnOutage = BeginOutage,
             Commits = Commits,
         };
-        var deliveries = Open(Settings(connectionString, factor, connections: 8), FreshPlans(factor), Sharing, Rewinds);
+        var deliveries = Open(
+            Settings(connectionString, factor, connections: 8), FreshPlans(factor), Sharing, Rewinds, PoolNames.Deliveries);
         Deliveries = new PostgresPool(deliveries) { OnOutage = BeginOutage };
         var writer = Settings(connectionString, factor, connections: 1);
         writer.Pooling = false;
@@ -193,13 +194,14 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
         int seconds = AnswerSeconds,
         int factor = 1,
         SessionSharing? sharing = null,
-        RewindWatch? rewinds = null)
+        RewindWatch? rewinds = null,
+        string name = PoolNames.Lists)
     {
         var settings = Settings(connectionString, factor, maxConnections);
         (settings.CommandTimeout, settings.Timeout) = ((seconds + 1) * factor, seconds * factor);
         settings.ApplicationName = "approvals-reader";
         var session = ListPlans(factor).With("statement_timeout", seconds * 1000 * factor);
-        return new PostgresPool(OpenReadOnly(settings, session, sharing, rewinds), breaker);
+        return new PostgresPool(OpenReadOnly(settings, session, sharing, rewinds, name), breaker);
     }
 
     /// <summary>Opens the pool for Akka's read journal. The caller disposes it.</summary>
@@ -280,33 +282,36 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
     private static bool HasSeveralHosts(NpgsqlConnectionStringBuilder settings) => settings.Host?.Contains(',', StringComparison.Ordinal) ?? false;
 
     private static PostgresSource OpenReadOnly(
-        NpgsqlConnectionStringBuilder settings, SessionSettings session, SessionSharing? sharing = null, RewindWatch? rewinds = null)
+        NpgsqlConnectionStringBuilder settings, SessionSettings session, SessionSharing? sharing = null, RewindWatch? rewinds = null,
+        string name = PoolNames.Other)
     {
         // A session that is read-only by its own setting never counts as "read-write", on any host.
         if (HasSeveralHosts(settings) && TargetOf(settings) == TargetSessionAttributes.ReadWrite)
             settings.TargetSessionAttributes = "primary";
-        return Open(settings, session, sharing, rewinds);
+        return Open(settings, session, sharing, rewinds, name);
     }
 
     private static PostgresSource Open(
-        NpgsqlConnectionStringBuilder settings, SessionSettings session, SessionSharing? sharing = null, RewindWatch? rewinds = null)
+        NpgsqlConnectionStringBuilder settings, SessionSettings session, SessionSharing? sharing = null, RewindWatch? rewinds = null,
+        string name = PoolNames.Other)
     {
         var plain = new NpgsqlConnectionStringBuilder(settings.ConnectionString) { MaxAutoPrepare = 0 };
         (SessionSharing, Lazy<PostgresSource>)? unprepared = sharing is null
             ? null
-            : (sharing, new Lazy<PostgresSource>(() => Open(plain, session, rewinds: rewinds)));
+            : (sharing, new Lazy<PostgresSource>(() => Open(plain, session, rewinds: rewinds, name: name)));
         if (!HasSeveralHosts(settings))
-            return new PostgresSource(BuilderOf(settings, session, rewinds).Build(), session) { Unprepared = unprepared };
+            return new PostgresSource(BuilderOf(settings, session, rewinds, name).Build(), session) { Unprepared = unprepared };
         // For several hosts the driver takes the target as an argument, and not from the connection string. It remembers for 2 s that a host did not
         // answer or was no primary, which is half of the time in which a failover has to be noticed.
         var several = new NpgsqlConnectionStringBuilder(settings.ConnectionString) { TargetSessionAttributes = null, HostRecheckSeconds = 2 };
-        var hosts = BuilderOf(several, session, rewinds).BuildMultiHost();
+        var hosts = BuilderOf(several, session, rewinds, name).BuildMultiHost();
         return new PostgresSource(hosts.WithTargetSession(TargetOf(settings)), session, hosts) { Unprepared = unprepared };
     }
 
     // The schema has no types of its own, and the driver knows those of PostgreSQL. Otherwise the first connection of every pool reads all types from the catalog.
-    private static NpgsqlDataSourceBuilder BuilderOf(NpgsqlConnectionStringBuilder settings, SessionSettings session, RewindWatch? rewinds) =>
-        new NpgsqlDataSourceBuilder(settings.ConnectionString)
+    private static NpgsqlDataSourceBuilder BuilderOf(
+        NpgsqlConnectionStringBuilder settings, SessionSettings session, RewindWatch? rewinds, string name) =>
+        new NpgsqlDataSourceBuilder(settings.ConnectionString) { Name = name }
             .ConfigureTypeLoading(types => types.EnableTypeLoading(false))
             .UsePhysicalConnectionInitializer(session.Apply, async connection =>
             {

@@ -32,6 +32,61 @@ public sealed class ApprovalEntityTests() : EntityTestKit(new ActorOptions { Max
     }
 
     [Fact]
+    public async Task Restarts_are_counted_by_cause()
+    {
+        var id = await CreateAsync(Some.Create(Some.Request(min: 2)));
+        Restarts().ShouldBe((0, 0));
+
+        Journal.BeforeNextAppend = () => CommitElsewhere(id, Some.Comment(Some.Requester, "from another node"));
+        await AskAsync(id, Some.Approve(Some.Ann));
+        Restarts().ShouldBe((1, 0));
+
+        // A command that is null makes the decision throw, as a bug would.
+        (await AskAsync(id, null!)).ShouldBeOfType<CommandFailed>().Failure.ShouldBe(CommandFailure.Fault);
+        await TestDispatcher.DrainAsync();
+        Restarts().ShouldBe((1, 1));
+
+        (long, long) Restarts() => (Measure("approvals.actors.restarts", "conflict"), Measure("approvals.actors.restarts", "error"));
+    }
+
+    [Fact]
+    public async Task Commands_count_as_queued_only_while_they_wait_behind_a_write()
+    {
+        var id = await CreateAsync();
+        var sender = CreateTestProbe();
+        Journal.Hold();
+        Ask(id, Some.Comment(Some.Ann, "being written"), sender);
+        await TestDispatcher.ExpectAsync(() => Journal.Waiting == 1, because: "the write has not started");
+        Measure("approvals.commands.queued").ShouldBe(0);
+
+        Ask(id, Some.Comment(Some.Ann, "second"), sender);
+        Ask(id, Some.Comment(Some.Ann, "third"), sender);
+        await TestDispatcher.DrainAsync();
+        Measure("approvals.commands.queued").ShouldBe(2);
+
+        Journal.Release();
+        sender.ReceiveN(3);
+        Measure("approvals.commands.queued").ShouldBe(0);
+    }
+
+    [Fact]
+    public async Task Dead_letters_are_counted_once_and_commands_separately()
+    {
+        await CreateAsync();
+        Measure("approvals.actors.dead_letters", "command").ShouldBe(0);
+
+        Journal.Down = true;
+        await AskAsync(Guid.CreateVersion7(), Some.Approve(Some.Ann));
+        await TestDispatcher.DrainAsync();
+        Measure("approvals.actors.dead_letters", "command").ShouldBe(1);
+
+        var others = Measure("approvals.actors.dead_letters", "other");
+        Sys.ActorSelection("/user/nobody").Tell("hello");
+        await TestDispatcher.DrainAsync();
+        Measure("approvals.actors.dead_letters", "other").ShouldBe(others + 1);
+    }
+
+    [Fact]
     public async Task Single_rejected_write_is_logged_only_at_debug_level()
     {
         var id = await CreateAsync();

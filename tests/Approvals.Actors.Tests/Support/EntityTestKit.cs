@@ -1,3 +1,4 @@
+using System.Diagnostics.Metrics;
 using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.TestKit.Xunit2;
@@ -69,6 +70,24 @@ public abstract class EntityTestKit : TestKit
     {
         base.AfterAll();
         meters.Dispose();
+    }
+
+    /// <summary>Reads an observable instrument of this test's entities.</summary>
+    /// <param name="label">The value of the instrument's only label; null if it has none.</param>
+    private protected long Measure(string name, string? label = null)
+    {
+        long? measured = null;
+        using var listener = new MeterListener();
+        listener.InstrumentPublished = (instrument, _) =>
+        {
+            if (instrument.Meter == meters.Meter && instrument.Name == name)
+                listener.EnableMeasurementEvents(instrument);
+        };
+        listener.SetMeasurementEventCallback<int>((_, value, _, _) => measured = value);
+        listener.SetMeasurementEventCallback<long>((_, value, tags, _) => measured = Equals(tags[0].Value, label) ? value : measured);
+        listener.Start();
+        listener.RecordObservableInstruments();
+        return measured.ShouldNotBeNull();
     }
 
     private protected void Ask(Guid id, ApprovalCommand command, IActorRef sender) => Entities.Tell(Execute(id, command), sender);

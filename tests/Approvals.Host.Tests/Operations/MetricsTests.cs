@@ -2,8 +2,15 @@ using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Approvals.Application;
+using Approvals.Application.Journal;
+using Approvals.Application.Restores;
 using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support;
+using Approvals.Storage;
 using Approvals.Testing;
+using Microsoft.Extensions.DependencyInjection;
+using Npgsql;
 
 namespace Approvals.Host.Tests.Operations;
 
@@ -86,6 +93,78 @@ public sealed partial class MetricsTests(MetricsTests.Node node) : IClassFixture
         (Sum(after, "approvals_decisions_total", "cause=\"timeout\"") - Sum(before, "approvals_decisions_total", "cause=\"timeout\"")).ShouldBe(1);
         (Sum(after, "approvals_timers_lateness_seconds_count") - Sum(before, "approvals_timers_lateness_seconds_count")).ShouldBe(1);
     }
+
+    [Fact]
+    public async Task Metrics_name_the_version_that_the_node_reports()
+    {
+        var cluster = (await service.GetAsync(User.Of("audrey", ["auditor"]), "/api/cluster")).Expect(200).Json;
+        var version = cluster.GetProperty("nodes")[0].GetProperty("version").GetString();
+
+        Sum(await ReadAsync(), "approvals_build_info", $"version=\"{version}\"").ShouldBe(1);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Pool_metrics_show_calls_that_wait_behind_a_lock(bool hasSeveralHosts)
+    {
+        var database = await PreparedDatabase.OnPostgresAsync();
+        await using var standby = TcpLink.ToDatabase(database);
+        standby.Refuses = true;
+        var settings = new NpgsqlConnectionStringBuilder(database);
+        if (hasSeveralHosts)
+            settings.Host = $"127.0.0.1:{settings.Port},127.0.0.1:{standby.Port}";
+        await using var storage = StorageOn(settings.ConnectionString, TestTimeLimits.High);
+        Task calls;
+
+        await using (await LockRestoresAsync(database))
+        {
+            calls = ReadRestoresAsync(storage, count: 11);
+            await Eventually.Async(async () => await PoolAsync("waiting") == 3 && await PoolAsync("used") == 8);
+            (await PoolAsync("limit")).ShouldBe(8);
+        }
+
+        await calls;
+        await Eventually.Async(async () => await PoolAsync("waiting") == 0 && await PoolAsync("used") == 0);
+    }
+
+    [Fact]
+    public async Task Pool_metrics_count_timeouts_and_contain_no_connection_string()
+    {
+        var database = await PreparedDatabase.OnPostgresAsync();
+        await using var storage = StorageOn(database, TimeLimits.Standard);
+        await using var unnamedPool = NpgsqlDataSource.Create(database);
+        await using var unnamed = await unnamedPool.OpenConnectionAsync();
+        await using var held = await LockRestoresAsync(database);
+        var before = await PoolAsync("timeouts_total");
+
+        // Each call keeps its connection until its lock timeout, so the pool cannot serve all of them in time.
+        await Should.ThrowAsync<JournalException>(ReadRestoresAsync(storage, count: 40));
+
+        (await PoolAsync("timeouts_total")).ShouldBeGreaterThan(before);
+        var text = string.Join('\n', await ReadAsync());
+        text.ShouldNotContain("Host=");
+        text.ShouldNotContain(new NpgsqlConnectionStringBuilder(database).Database!);
+    }
+
+    /// <summary>Npgsql's meter belongs to the process, so the server also exports the pools of this storage.</summary>
+    private static ServiceProvider StorageOn(string connectionString, TimeLimits limits) => new ServiceCollection()
+        .AddStorage(new DatabaseOptions { Provider = DatabaseOptions.Postgres, ConnectionString = connectionString, TimeLimits = limits })
+        .BuildServiceProvider();
+
+    private static Task ReadRestoresAsync(ServiceProvider storage, int count) =>
+        Task.WhenAll(Enumerable.Range(0, count).Select(_ => storage.GetRequiredService<IRestores>().FindUnreviewedAsync(default)));
+
+    private static async Task<NpgsqlConnection> LockRestoresAsync(string database)
+    {
+        var connection = new NpgsqlConnection(database + ";Pooling=false");
+        await connection.OpenAsync();
+        await using var command = new NpgsqlCommand("BEGIN; LOCK TABLE incomplete_restores", connection);
+        await command.ExecuteNonQueryAsync();
+        return connection;
+    }
+
+    private async Task<double> PoolAsync(string metric) => Sum(await ReadAsync(), "approvals_database_pool_" + metric, "pool=\"requests\"");
 
     private async Task<string[]> ReadAsync() => (await service.Client.GetStringAsync(new Uri("/metrics", UriKind.Relative))).Split('\n');
 

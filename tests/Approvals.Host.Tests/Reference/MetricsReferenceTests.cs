@@ -16,9 +16,16 @@ public sealed partial class MetricsReferenceTests
     /// <summary>Instruments do not declare their labels.</summary>
     private static readonly Dictionary<string, string[]> Labels = new(StringComparer.Ordinal)
     {
+        ["approvals.actors.dead_letters"] = ["message"],
+        ["approvals.actors.restarts"] = ["cause"],
+        ["approvals.build.info"] = ["version"],
         ["approvals.channels.crashes"] = ["channel"],
         ["approvals.channels.failing_destinations"] = ["channel"],
         ["approvals.commands"] = ["command", "outcome"],
+        ["approvals.database.pool.limit"] = ["pool"],
+        ["approvals.database.pool.timeouts"] = ["pool"],
+        ["approvals.database.pool.used"] = ["pool"],
+        ["approvals.database.pool.waiting"] = ["pool"],
         ["approvals.database.refusing"] = ["calls"],
         ["approvals.database.size"] = ["provider"],
         ["approvals.decisions"] = ["outcome", "cause"],
