@@ -40,7 +40,7 @@ public static class ApprovalsServiceCollectionExtensions
         services.AddSingleton(options).AddSingleton<ILocalNode>(self);
         _ = cluster is null ? services.AddLocalNode(self) : services.AddClusterNode(self);
         if (cluster is not null)
-            services.AddSingleton<IReachability>(provider => provider.GetRequiredService<ClusterMembers>());
+            services.AddSingleton<IClusterMembers>(provider => provider.GetRequiredService<ClusterMembers>());
         // For components that are created before the actor system and use it only after the start.
         services.AddSingleton<Func<ActorSystem>>(provider => provider.GetRequiredService<ActorSystem>);
         services.AddSingleton<BackgroundLoop>();

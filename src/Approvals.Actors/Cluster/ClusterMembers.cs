@@ -8,7 +8,7 @@ namespace Approvals.Actors.Cluster;
 /// The members of the cluster as this node sees them, and which of them hosts which shard. While they are changing, a command may wait for a shard that
 /// has no host at the moment. Load alone never counts as a change.
 /// </summary>
-public sealed class ClusterMembers(TimeProvider time) : IReachability
+public sealed class ClusterMembers(TimeProvider time) : IClusterMembers
 {
     /// <summary>The members count as changing for this long after the last event, because shards move and are located in this time.</summary>
     public static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(10);
@@ -19,6 +19,10 @@ public sealed class ClusterMembers(TimeProvider time) : IReachability
     private long changedAt = time.GetTimestamp();
 
     public bool AreChanging => !view.AreAllUp || hasRegionEnded || time.GetElapsedTime(Volatile.Read(ref changedAt)) < SettleTime;
+
+    public NodeAddress? Leader { get; internal set; }
+
+    public NodeAddress? ShardCoordinator { get; internal set; }
 
     public bool HasSeveral => view.Members.Count > 1;
 

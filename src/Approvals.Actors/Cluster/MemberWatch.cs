@@ -1,6 +1,7 @@
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Remote;
+using Approvals.Application.Cluster;
 using AkkaCluster = Akka.Cluster.Cluster;
 
 namespace Approvals.Actors.Cluster;
@@ -60,7 +61,14 @@ internal sealed class MemberWatch : ReceiveActor, IWithTimers
             cluster.SelfUniqueAddress,
             state.Members.ToDictionary(member => member.UniqueAddress, member => member.Status),
             state.Unreachable.Select(member => member.UniqueAddress).ToHashSet());
+        members.Leader = AddressOf(state.Members.FirstOrDefault(member => member.Address == state.Leader));
+        // The coordinator is a cluster singleton. Akka runs it on the oldest member, and hands it over when that member exits.
+        var candidates = state.Members.Where(member => member.Status is MemberStatus.Up or MemberStatus.Leaving).ToList();
+        members.ShardCoordinator = AddressOf(candidates.Find(member => !candidates.Exists(other => other.IsOlderThan(member))));
     }
+
+    private static NodeAddress? AddressOf(Member? member) =>
+        member is null ? null : new NodeAddress(member.Address.ToString(), member.UniqueAddress.Uid);
 
     /// <summary>Ignores connections to processes that are not members, because these host no shards.</summary>
     private void OnConnectionLost(Address other)

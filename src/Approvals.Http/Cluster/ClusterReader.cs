@@ -17,13 +17,12 @@ namespace Approvals.Http.Cluster;
 public sealed class ClusterReader(
     INodeTable table, IBacklogReader backlogs, ILocalNode self, IEventStream reader, INodeChannels deliveries,
     IIdempotencyKeyStore keys, ILogger<ClusterReader> log,
-    ICheckReports checks, IAdminLog adminLog, IReachability? cluster = null)
+    ICheckReports checks, IAdminLog adminLog, IClusterMembers? cluster = null)
 {
     /// <exception cref="ProblemException">The caller is neither auditor nor operator.</exception>
     public async Task<ClusterView> ReadAsync(Caller caller, CancellationToken cancellationToken)
     {
-        if (!caller.Is(Roles.Auditor | Roles.Operator))
-            throw new ProblemException(new Problem(ErrorKind.Forbidden, "This action requires the auditor or operator role."));
+        RequireReader(caller);
         var nodes = await table.ReadAsync(cancellationToken);
         var backlog = await backlogs.WaitingAsync(cancellationToken);
         return new ClusterView
@@ -39,6 +38,18 @@ public sealed class ClusterReader(
             Channels = deliveries.Channels,
             Checks = checks.Latest,
         };
+    }
+
+    /// <exception cref="ProblemException">The caller is neither auditor nor operator.</exception>
+    public async Task<ClusterDuties> ReadDutiesAsync(Caller caller, CancellationToken cancellationToken)
+    {
+        RequireReader(caller);
+        if (cluster is null)
+            return ClusterDuties.None;
+        var nodes = await table.ReadAsync(cancellationToken);
+        return new ClusterDuties(IdOf(cluster.Leader), IdOf(cluster.ShardCoordinator));
+
+        string? IdOf(NodeAddress? member) => member is null ? null : nodes.FirstOrDefault(node => node.Member == member)?.Id;
     }
 
     /// <summary>Asks a node to leave. Returns its id, or null when there is no such node.</summary>
@@ -62,6 +73,12 @@ public sealed class ClusterReader(
         await adminLog.AppendAsync(AdminCall.Of(caller), [change], approvalId: null, CancellationToken.None);
         log.LogInformation("{Operator} started draining node {Node}", caller.Name.Text, id);
         return id;
+    }
+
+    private static void RequireReader(Caller caller)
+    {
+        if (!caller.Is(Roles.Auditor | Roles.Operator))
+            throw new ProblemException(new Problem(ErrorKind.Forbidden, "This action requires the auditor or operator role."));
     }
 
     private async Task<bool> IsThereAsync(string node, CancellationToken cancellationToken) =>

@@ -24,6 +24,8 @@ public sealed record ClusterModel(ClusterView View, bool MayDrain, string? Leavi
 
     public required DateTimeOffset Now { get; init; }
 
+    public ClusterDuties Duties { get; init; } = ClusterDuties.None;
+
     /// <summary>Null if they could not be read.</summary>
     public DeliveryFailures? Failures { get; init; }
 

@@ -29,9 +29,11 @@ internal static class ClusterPages
         TimeProvider time)
     {
         ClusterView view;
+        ClusterDuties duties;
         try
         {
             view = await cluster.ReadAsync(context.Person(), context.RequestAborted);
+            duties = await cluster.ReadDutiesAsync(context.Person(), context.RequestAborted);
         }
         catch (JournalException) when (checks.Latest.Any(check => check.Status == CheckStatus.Failing))
         {
@@ -44,6 +46,7 @@ internal static class ClusterPages
         {
             Now = time.GetUtcNow(),
             Failures = failures.Value,
+            Duties = duties,
         });
     }
 

@@ -41,6 +41,15 @@ public sealed class ClusterTests(PostgresServices services) : IClassFixture<Post
     }
 
     [Fact]
+    public async Task Status_page_marks_one_leader_and_one_shard_coordinator()
+    {
+        var page = (await two.GetAsync(Auditor, "/cluster")).Expect(200).Text;
+
+        page.Split(">leader<").Length.ShouldBe(2);
+        page.Split(">shard coordinator<").Length.ShouldBe(2);
+    }
+
+    [Fact]
     public async Task Cluster_response_has_all_documented_fields()
     {
         await one.CreateAsync(Ci, new { title = "Waits", approvers = new[] { "user:ann" }, timeoutMs = 3_600_000 });
