@@ -89,6 +89,7 @@ public static class StorageServices
             .AddSingleton<IAdminLogReader, AdminLogReader>()
             .AddSingleton<IEventLog, EventLog>()
             .AddSingleton<IDueTimerSource, DueTimerSource>()
+            .AddSingleton<IClockHistory, ClockHistory>()
             .AddSingleton<QueueStarts>()
             .AddSingleton<IApprovalReader, ApprovalReader>()
             .AddSingleton<IEarlierApprovals, ApprovalReader>()

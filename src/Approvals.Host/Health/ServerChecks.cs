@@ -10,6 +10,7 @@ public static class ServerChecks
     [
         new DatabaseIntegrityCheck(),
         new DatabaseWritableCheck(),
+        new DatabaseClockCheck(),
         new SessionSettingsCheck(),
         new RestoreCheck(),
         new KeyDecryptionCheck(),

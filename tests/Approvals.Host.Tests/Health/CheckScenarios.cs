@@ -24,6 +24,7 @@ internal static class CheckScenarios
         {
             ["database-integrity"] = ZeroPageAsync,
             ["database-writable"] = MakeReadOnlyAsync,
+            ["database-clock"] = SetClockBackAsync,
             ["session-settings"] = SwitchPoolerToTransactionModeAsync,
             ["restore"] = LoseCommitAsync,
             ["key-decryption"] = ReplaceKeyFileAsync,
@@ -53,6 +54,22 @@ internal static class CheckScenarios
         await server.Site.SqlAsync("SET LOCAL session_replication_role = replica; DELETE FROM admin_log WHERE subject = 'service:lost'");
 
         await server.ShouldFailAsync("the database lost changes");
+    }
+
+    private static async Task SetClockBackAsync(CheckedSite server)
+    {
+        await server.StartAsync();
+        await server.Site.AskAsync("user:" + Ann);
+        await server.ShouldPassAsync();
+        server.Site.Host.AdvanceClock(TimeSpan.FromMinutes(30));
+        await server.Site.AskAsync("user:" + Ann);
+
+        server.Site.Host.AdvanceClock(TimeSpan.Zero);
+        await server.Site.AskAsync("user:" + Ann);
+
+        await server.ShouldFailAsync("the database clock went back", "expired approvals can start again");
+        server.Site.Host.Log.ShouldContain(line => line.Contains("expired approvals can start again", StringComparison.Ordinal));
+        await server.TextAsync("/health/ready");
     }
 
     private static async Task AcceptEveryRepositoryAsync(CheckedSite server)
