@@ -29,7 +29,7 @@ internal static class Duration
         if (!Common.Text.Duration.TryParse(text, out var duration))
             return null;
         // A bare number is in milliseconds everywhere else, which nobody means who writes --timeout 30.
-        if (duration.TotalMilliseconds is > 0 and < 1000 && text.Trim().All(character => character is '.' or (>= '0' and <= '9')))
+        if (duration.TotalMilliseconds < 1000 && Common.Text.Duration.LacksUnit(text))
         {
             error = $"'{text}' is missing a unit. Use {text}s, {text}m or {text}h.";
             return null;

@@ -40,6 +40,12 @@ public static partial class Duration
         return true;
     }
 
+    /// <summary>True for a valid duration that is read as milliseconds because it has no unit. Zero needs no unit.</summary>
+    public static bool LacksUnit(string text) =>
+        text.Trim().All(character => character is '.' or (>= '0' and <= '9'))
+        && TryParse(text, LongestRetention, out var value)
+        && value > TimeSpan.Zero;
+
     [GeneratedRegex("(?<count>[0-9.]+)(?<unit>[A-Za-z]*)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
     private static partial Regex Part();
 

@@ -215,16 +215,7 @@ public static class RetrySection
 {
     public static RetryOptions Read(SectionReader section)
     {
-        const string key = nameof(RetryOptions.Schedule);
-        var delays = new List<TimeSpan>();
-        foreach (var text in section.List(key))
-        {
-            if (Duration.TryParse(text, out var delay))
-                delays.Add(delay);
-            else
-                section.AddInvalidValue(key, text, "a duration such as 30s, 5m or 1h");
-        }
-
+        var delays = section.Durations(nameof(RetryOptions.Schedule));
         return delays.Count > 0 ? new() { Schedule = delays } : new();
     }
 }

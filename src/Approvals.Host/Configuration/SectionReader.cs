@@ -27,6 +27,12 @@ public sealed class SectionReader(IConfigurationRoot root, string path, List<str
     /// <summary>The keys that were read, by the path of their section. All readers of one configuration share it.</summary>
     private readonly Dictionary<string, HashSet<string>> keysRead = parent?.keysRead ?? new(StringComparer.OrdinalIgnoreCase);
 
+    /// <summary>All readers of one configuration share it.</summary>
+    private readonly List<string> unitWarnings = parent?.unitWarnings ?? [];
+
+    /// <summary>One warning for each duration that was read without a unit.</summary>
+    public IEnumerable<string> UnitWarnings => unitWarnings.Distinct(StringComparer.Ordinal);
+
     /// <summary>The last part of the path, as the configuration spells it.</summary>
     public string Name => path[(path.LastIndexOf(':') + 1)..];
 
@@ -99,7 +105,22 @@ public sealed class SectionReader(IConfigurationRoot root, string path, List<str
     {
         var limit = longest ?? Common.Text.Duration.Longest;
         return Parsed(key, string.Create(CultureInfo.InvariantCulture, $"a duration of at most {limit.TotalDays:0}d, such as 30s, 5m, 1h, 00:30:00 or a number of milliseconds"), text =>
-            Common.Text.Duration.TryParse(text, limit, out var value) ? value : (TimeSpan?)null);
+            ToDuration(key, text, limit));
+    }
+
+    /// <summary>A <see cref="List"/> of durations.</summary>
+    public IReadOnlyList<TimeSpan> Durations(string key)
+    {
+        var durations = new List<TimeSpan>();
+        foreach (var text in List(key))
+        {
+            if (ToDuration(key, text, Common.Text.Duration.Longest) is { } duration)
+                durations.Add(duration);
+            else
+                AddInvalidValue(key, text, "a duration such as 30s, 5m or 1h");
+        }
+
+        return durations;
     }
 
     /// <summary>A duration that must be more than 0.</summary>
@@ -187,6 +208,22 @@ public sealed class SectionReader(IConfigurationRoot root, string path, List<str
         var value = parse(text);
         if (value is null)
             AddInvalidValue(key, text, expected);
+        return value;
+    }
+
+    private TimeSpan? ToDuration(string key, string text, TimeSpan longest)
+    {
+        if (!Common.Text.Duration.TryParse(text, longest, out var value))
+            return null;
+        // The legacy variables are defined in milliseconds.
+        var isLegacy = root.Providers.ElementAtOrDefault(RankOf(key)) is LegacyEnvironmentVariables;
+        if (Common.Text.Duration.LacksUnit(text) && !isLegacy)
+        {
+            unitWarnings.Add(
+                $"{PathOf(key)} has the value {text} without a unit, which means {text} ms. "
+                + $"Write {text}s for seconds, {text}m for minutes, or {text}ms to keep the value.");
+        }
+
         return value;
     }
 

@@ -146,7 +146,7 @@ public sealed class ServiceSettings
         [
             LegacyEnvironmentVariables.WarningOf(configuration), ConfigurationSources.WarningOf(configuration), root.EnvironmentWarning, root.EarlierNamesWarning, settings.Auth.Jwt.Warning, settings.Auth.Scim?.Warning, settings.Nodes?.Remoting.StartupWarning,
             settings.DataProtection.Warning, settings.LinkWarning, settings.SenderWarning, settings.NameWarning, settings.Approvals.Warning,
-            settings.TimeoutWarning, AdminSection.WarningOf(settings.Approvals.Admin), .. WorkloadWarnings.Of(auth),
+            .. root.UnitWarnings, AdminSection.WarningOf(settings.Approvals.Admin), .. WorkloadWarnings.Of(auth),
         ];
         var misspellings = settings.MisspelledVariables.Select(variable => variable.Message).ToList();
         // A misspelling that is only a warning may be the cause of an error, so it is listed with the errors.
@@ -164,10 +164,6 @@ public sealed class ServiceSettings
 
     private string? LinkWarning => PublicUrl is null && (Channels.Email.IsConfigured || Channels.Slack.IsConfigured || Channels.TeamsWebhooks.IsConfigured || Channels.DiscordWebhooks.IsConfigured)
         ? "PublicUrl is not set, so notifications will not link to the request. Set it to the URL where users reach this server."
-        : null;
-
-    private string? TimeoutWarning => Approvals.DefaultTimeout < TimeSpan.FromSeconds(1)
-        ? $"Approvals:DefaultTimeout is only {(int)Approvals.DefaultTimeout.TotalMilliseconds} ms. Add a unit, such as 30m for minutes."
         : null;
 
     private string? SenderWarning => Channels.Email is { IsConfigured: true, Sender: EmailOptions.LocalSender }
