@@ -181,6 +181,7 @@ public static class StorageServices
         .AddSingleton<IRebuild, ListIndexes>()
         .AddSingleton<IReconciler, RewindReconciler>()
         .AddSingleton<IDatabaseIntegrity, PostgresIntegrity>()
+        .AddSingleton<IDatabaseRoles, PostgresRoles>()
         .AddSingleton<INodeTable, ClusterNodes>()
         .AddSingleton<ISessionSettings, PostgresSessionCheck>()
         .AddSingleton<IClusterDirectory, ClusterNodes>()

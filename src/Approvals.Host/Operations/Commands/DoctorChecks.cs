@@ -167,10 +167,12 @@ internal static class DoctorChecks
             ];
         }
 
+        var roles = await DatabaseRoleCheck.RunAsync(services, cancellationToken);
         if (schema.Missing.Count > 0)
         {
             var obstacle = await UnsupportedNodes.FindObstacleAsync(services, schema, cancellationToken);
-            return [.. PendingMigrations(schema, obstacle), .. await PendingUpgradeCheck.RunAsync(settings, schema, cancellationToken)];
+            var upgrade = await PendingUpgradeCheck.RunAsync(settings, schema, cancellationToken);
+            return [.. PendingMigrations(schema, obstacle), .. roles, .. upgrade];
         }
 
         var time = TimeProvider.System;
@@ -187,6 +189,7 @@ internal static class DoctorChecks
                     "clock", $"the database clock differs from this machine's clock by {Text(offset.TotalSeconds)} s",
                     "synchronize both machines with NTP; deadlines use the database clock, and tokens use this machine's clock"))
                 with { Code = "clock" },
+            .. roles,
             await RollbackCheck.RunAsync(services, cancellationToken),
             .. (await PolicyWarningCheck.RunAsync(services, cancellationToken)).Select(PolicyWarningCheck.FindingOf),
             .. await PasskeyHostCheck.RunAsync(services, settings, cancellationToken),
