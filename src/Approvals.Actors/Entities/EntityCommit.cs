@@ -126,7 +126,8 @@ internal sealed class EntityCommit
         }
     }
 
-    public void FailAll(CommandFailure failure, string detail) => requests.ForEach(request => request.Fail(failure, detail));
+    public void FailAll(CommandFailure failure, string detail, bool cannotWrite = false) =>
+        requests.ForEach(request => request.Fail(failure, detail, cannotWrite));
 
     private ApprovalCommand.Create? Create => requests[0].Command as ApprovalCommand.Create;
 

@@ -48,12 +48,12 @@ internal readonly record struct PendingCommand(ExecuteCommand? Execute, IActorRe
         }
     }
 
-    public void Fail(CommandFailure failure, string detail)
+    public void Fail(CommandFailure failure, string detail, bool cannotWrite = false)
     {
         if (Execute is null)
             return;
         Span?.SetStatus(ActivityStatusCode.Error, failure.ToString()).Stop();
-        Sender.Tell(new CommandFailed(Execute.ApprovalId, failure, detail));
+        Sender.Tell(new CommandFailed(Execute.ApprovalId, failure, detail) { CannotWrite = cannotWrite });
     }
 
     /// <summary>Sends the command to an entity again, because the state on which it was decided was not the newest.</summary>

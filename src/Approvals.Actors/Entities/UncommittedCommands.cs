@@ -15,14 +15,15 @@ internal static class UncommittedCommands
     {
         var notDone = failure is JournalOverloadedException ? CommandFailure.Overloaded : CommandFailure.NotDone;
         var isUnknown = !commit.Entry.IsCheck && failure is not JournalOverloadedException;
-        commit.FailAll(isUnknown ? CommandFailure.OutcomeUnknown : notDone, failure.Message);
-        Fail(waiting, notDone, failure.Message);
+        var cannotWrite = failure is JournalUnavailableException { CannotWrite: true };
+        commit.FailAll(isUnknown ? CommandFailure.OutcomeUnknown : notDone, failure.Message, cannotWrite);
+        Fail(waiting, notDone, failure.Message, cannotWrite);
     }
 
-    public static void Fail(List<PendingCommand> requests, CommandFailure failure, string detail)
+    public static void Fail(List<PendingCommand> requests, CommandFailure failure, string detail, bool cannotWrite = false)
     {
         foreach (var request in requests)
-            request.Fail(failure, detail);
+            request.Fail(failure, detail, cannotWrite);
     }
 
     /// <summary>Resends the commands of a rejected commit, or answers those that the entity must not decide again.</summary>

@@ -113,7 +113,7 @@ public sealed class ApprovalGateway : IApprovalGateway, IDisposable
         CommandReply answer => new CommandResult(answer.Approval, answer.Refusal, answer.Changed),
         CommandFailed { Failure: CommandFailure.Overloaded } failed => throw new JournalOverloadedException(failed.Detail),
         CommandFailed { Failure: CommandFailure.Fault } failed => throw new InvalidOperationException(failed.Detail),
-        CommandFailed failed => throw new JournalUnavailableException(failed.Detail),
+        CommandFailed failed => throw new JournalUnavailableException(failed.Detail) { CannotWrite = failed.CannotWrite },
         _ => throw new InvalidOperationException($"An entity sent an unexpected reply: {reply.GetType().Name}."),
     };
 }

@@ -6,8 +6,10 @@ namespace Approvals.Application.Journal;
 /// <summary>Logs the start and the end of a database outage. The failures in between are left out of the log.</summary>
 public sealed class DatabaseOutage
 {
-    /// <summary>The start of the message of every failure that an outage explains.</summary>
+    /// <summary>The message of every failure that an outage explains starts with this or <see cref="CannotWrite"/>.</summary>
     public const string NotResponding = "PostgreSQL is not responding";
+
+    public const string CannotWrite = "PostgreSQL cannot write";
 
     private int isOngoing;
     private long lastFailure;
@@ -39,7 +41,9 @@ public sealed class DatabaseOutage
     /// <param name="reason">The message of a failure that is logged without its exception.</param>
     public bool Explains(Exception? failure, string? reason) => IsOngoing && (IsFromDatabase(failure) || IsFromDatabase(reason));
 
-    private static bool IsFromDatabase(string? reason) => reason?.Contains(NotResponding, StringComparison.Ordinal) == true;
+    private static bool IsFromDatabase(string? reason) =>
+        reason is not null
+        && (reason.Contains(NotResponding, StringComparison.Ordinal) || reason.Contains(CannotWrite, StringComparison.Ordinal));
 
     private static bool IsFromDatabase(Exception? failure) =>
         failure is JournalException || (failure is not null && IsFromDatabase(failure.InnerException));

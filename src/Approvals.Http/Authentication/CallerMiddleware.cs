@@ -38,6 +38,7 @@ public sealed class CallerMiddleware(RequestDelegate next, CallerResolver caller
     private static Problem? RefusalOf(Exception failure, HttpRequest request) => failure switch
     {
         ProblemException refused => refused.Problem,
+        JournalUnavailableException { CannotWrite: true } when !request.IsProbe() => Problems.CannotWrite,
         JournalException when !request.IsProbe() => Problems.CredentialUnknown,
         _ => null,
     };

@@ -62,6 +62,7 @@ public static class Problems
         RevokedKeyException => new(ErrorKind.Unauthenticated, failure.Message),
         _ when IsOutOfTime(failure) =>
             new(ErrorKind.Unavailable, "The database timed out. Retry the request. For a list or report, add filters or choose a shorter time range.") { RetryAfter = 2 },
+        JournalUnavailableException { CannotWrite: true } => CannotWrite,
         JournalUnavailableException => new(ErrorKind.Unavailable, "The database is not responding, so the request may or may not have taken effect. Retry the same request.") { RetryAfter = 2 },
         JournalOverloadedException => Overloaded,
         OlderVersionException => new(ErrorKind.Unavailable, failure.Message) { RetryAfter = 5 },
@@ -76,6 +77,13 @@ public static class Problems
     public static bool IsOutOfTime(Exception failure) => failure is JournalUnavailableException { InnerException: DbException { SqlState: QueryCanceled } };
 
     public static Problem Overloaded { get; } = new(ErrorKind.Unavailable, "The server is overloaded. No changes were made. Try again later.") { RetryAfter = 1 };
+
+    public static Problem CannotWrite { get; } = new(
+        ErrorKind.Unavailable,
+        "The database cannot write, because its disk is full or it is read-only. Retry the same request after an operator has fixed it.")
+    {
+        RetryAfter = 2,
+    };
 
     public static Problem TooLarge { get; } = new(ErrorKind.TooLarge, $"The request body must not exceed {RequestBodies.MaxBytes} bytes.");
 

@@ -24,6 +24,9 @@ internal sealed class DatabaseBreaker : IDisposable
     private readonly Action<Exception?>? onOutage;
     private long answers;
 
+    /// <summary>The cause of the latest failure, which the calls that are not sent report too.</summary>
+    private volatile bool cannotWrite;
+
     /// <param name="name">The kind of calls, for log messages and errors: "writes", "checks" or "reads".</param>
     /// <param name="onOutage">Receives the failure when the breaker opens or the server cannot be reached.</param>
     public DatabaseBreaker(string name, TimeProvider time, Action<Exception?>? onOutage = null)
@@ -39,8 +42,7 @@ internal sealed class DatabaseBreaker : IDisposable
             BreakDuration = Pause,
             StateProvider = state,
             // A call that learns nothing about the server gets here only when it was to test an open breaker, which then stays open.
-            ShouldHandle = static call => ValueTask.FromResult(
-                IsNoAnswer(call.Outcome.Exception) || IsUnanswered(call.Outcome.Exception, call.Context.CancellationToken)),
+            ShouldHandle = call => ValueTask.FromResult(RecordOutcome(call.Outcome.Exception, call.Context.CancellationToken)),
             OnOpened = opened =>
             {
                 onOutage?.Invoke(opened.Outcome.Exception);
@@ -70,8 +72,18 @@ internal sealed class DatabaseBreaker : IDisposable
         }
         catch (BrokenCircuitException refused)
         {
-            throw new JournalUnavailableException($"{DatabaseOutage.NotResponding} to {name}, so this call was not sent.", refused);
+            var cause = cannotWrite ? DatabaseOutage.CannotWrite : $"{DatabaseOutage.NotResponding} to {name}";
+            throw new JournalUnavailableException($"{cause}, so this call was not sent.", refused) { CannotWrite = cannotWrite };
         }
+    }
+
+    /// <returns>True if the outcome counts as a failure.</returns>
+    private bool RecordOutcome(Exception? failure, CancellationToken cancellationToken)
+    {
+        if (!IsNoAnswer(failure))
+            return IsUnanswered(failure, cancellationToken);
+        cannotWrite = failure is JournalUnavailableException { CannotWrite: true };
+        return true;
     }
 
     /// <summary>

@@ -31,8 +31,13 @@ public static class PostgresErrors
         _ => false,
     };
 
-    public static JournalUnavailableException Unavailable(Exception fault) =>
-        new(Explain(fault) ?? $"{DatabaseOutage.NotResponding}: {fault.Message}", fault);
+    public static JournalUnavailableException Unavailable(Exception fault)
+    {
+        var code = (fault.GetBaseException() as PostgresException)?.SqlState;
+        if (code is PostgresErrorCodes.DiskFull or PostgresErrorCodes.ReadOnlySqlTransaction)
+            return new($"{DatabaseOutage.CannotWrite}: {fault.Message}", fault) { CannotWrite = true };
+        return new(Explain(fault) ?? $"{DatabaseOutage.NotResponding}: {fault.Message}", fault);
+    }
 
     /// <returns>The cause and the remedy of a mistake in the setup; null for any other failure.</returns>
     public static string? Explain(Exception fault) => fault.GetBaseException() switch

@@ -20,7 +20,16 @@ internal static class SqliteCauses
     {
         if (IsDamage(fault))
             return $"The database {path} is damaged. Run 'doctor' for details, and 'db restore' to restore a backup. {fault.Message}";
-        return (IsFileError(fault) ? FindWriteObstacle(path) : null) ?? "SQLite is not responding: " + fault.Message;
+        return ExplainRefusedWrite(path, fault) ?? "SQLite is not responding: " + fault.Message;
+    }
+
+    /// <summary>Returns null unless the fault was caused by a full disk, or by a database that is read-only.</summary>
+    public static string? ExplainRefusedWrite(string path, Exception fault)
+    {
+        if (IsFileError(fault) && FindWriteObstacle(path) is { } obstacle)
+            return obstacle;
+        var isRefused = fault is SqliteException { SqliteErrorCode: raw.SQLITE_FULL or raw.SQLITE_READONLY };
+        return isRefused ? "SQLite cannot write: " + fault.Message : null;
     }
 
     /// <summary>Checks that the database's files are writable, and that its folder accepts a new file. Takes no lock.</summary>

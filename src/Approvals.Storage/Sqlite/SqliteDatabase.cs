@@ -69,6 +69,9 @@ internal sealed class SqliteDatabase : SqlDatabase, IDisposable
 
     public override string? Damage => failures.Damage;
 
+    /// <inheritdoc cref="SqliteFailures.LastRefusal"/>
+    public string? LastRefusal => failures.LastRefusal;
+
     /// <summary>Explains that the database's files may be in two places; null if no restore is under way.</summary>
     public string? UnfinishedRestore => SqliteFiles.RestoreFolderOf(path) is var folder && Directory.Exists(folder)
         ? $"A restore did not finish. Run 'db restore' again. The previous database is preserved, wholly or partly in {folder}."

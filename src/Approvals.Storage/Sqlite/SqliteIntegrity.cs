@@ -10,8 +10,8 @@ internal sealed class SqliteIntegrity(SqliteDatabase database) : IDatabaseIntegr
     public Task<IReadOnlyList<string>> FindDamageAsync(CancellationToken cancellationToken) => Task.Factory.StartNew(
         () => FindDamage(cancellationToken), cancellationToken, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 
-    public Task<string?> FindWriteObstacleAsync(CancellationToken cancellationToken) =>
-        Task.FromResult(database.Damage ?? database.UnfinishedRestore ?? SqliteCauses.FindWriteObstacle(database.FilePath));
+    public Task<string?> FindWriteObstacleAsync(CancellationToken cancellationToken) => Task.FromResult(
+        database.Damage ?? database.UnfinishedRestore ?? SqliteCauses.FindWriteObstacle(database.FilePath) ?? database.LastRefusal);
 
     private IReadOnlyList<string> FindDamage(CancellationToken cancellationToken)
     {

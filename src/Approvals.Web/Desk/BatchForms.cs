@@ -179,7 +179,7 @@ internal static class BatchForms
             return new BatchEntryResult(vote.Id.ToString(), result.Approval, result.Refusal?.Detail);
         // By now the database may answer again. The title tells people more than the id.
         var now = (await Part.TryAsync(reader.FindAsync(vote.Id, context.Person(), context.RequestAborted))).Value;
-        var isUnknown = vote.Failure is JournalUnavailableException;
+        var isUnknown = vote.Failure is JournalUnavailableException { CannotWrite: false };
         return new BatchEntryResult(vote.Id.ToString(), now, isUnknown ? null : Problems.Of(vote.Failure!).Detail) { IsUnknown = isUnknown };
     }
 }

@@ -75,6 +75,10 @@ public sealed record ErrorModel(int? Status, string Title, string Text, string? 
     public static ErrorModel Of(Problem problem, HttpContext context) => problem.Status switch
     {
         404 => NoApproval,
+        503 when problem == Problems.CannotWrite => new(
+            503, "Changes can't be saved",
+            "The database cannot write, because its disk is full or it is read-only. No saved data has been lost. Contact an operator.",
+            Address(context)),
         503 => new(503, "Service temporarily unavailable", "The database isn't responding. No saved data has been lost. Try again in a moment.", Address(context)),
         400 when HttpMethods.IsPost(context.Request.Method) && problem.Errors is not { Count: > 0 } => NotSubmitted(problem.Detail),
         // The page lists the errors of each field, so the detail would only repeat them.

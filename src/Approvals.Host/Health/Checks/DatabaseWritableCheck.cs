@@ -14,6 +14,6 @@ internal sealed class DatabaseWritableCheck() : ServerCheck("database-writable",
         var obstacle = await services.GetRequiredService<IDatabaseIntegrity>().FindWriteObstacleAsync(token);
         return obstacle is null
             ? CheckResult.Ok("the database accepts writes")
-            : CheckResult.Failing($"the database does not accept writes: {obstacle}");
+            : CheckResult.Failing($"the database cannot write: {obstacle}");
     }
 }
