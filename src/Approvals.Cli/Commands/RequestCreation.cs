@@ -26,8 +26,7 @@ internal static class RequestCreation
             // An earlier run had the same key, and withdrew its request when it was stopped. That is no answer for this one.
             for (var next = key + "+"; approval.IsWithdrawn; next += "+")
                 approval = await SendAsync(next);
-            if (approval.NotBefore < approval.CreatedAt)
-                session.Terminal.Note("The start time is in the past, so it does not delay this request. Check its date and offset.");
+            NoteStartTime(session.Terminal, approval);
             return approval;
         }
         catch (ArgumentException wrong)
@@ -78,6 +77,20 @@ internal static class RequestCreation
     {
         if (await client.ReadGoingBackWarningAsync(approval, cancellationToken) is { } warning)
             terminal.Note(HiddenCharacters.MarkLine(warning));
+    }
+
+    private static void NoteStartTime(Terminal terminal, Approval approval)
+    {
+        if (approval.NotBefore < approval.CreatedAt)
+            terminal.Note("The start time is in the past, so it does not delay this request. Check its date and offset.");
+        if (approval.Status != ApprovalStatus.Pending || approval.Hold is { Ready: true })
+            return;
+
+        var isFinal = approval.TimeoutAction != TimeoutAction.Escalate && approval.Stage + 1 >= approval.Stages.Count;
+        if (VotingDeadline.Warning(approval.Deadline, approval.NotBefore, isFinal, at => Format.Time(at)!) is not { } warning)
+            return;
+        var remedy = approval.Policy is null ? "To allow more time, set --timeout." : "The policy sets the time for votes.";
+        terminal.Note($"{warning} {remedy}");
     }
 
     private static string HowToRepeat(string key) =>

@@ -61,7 +61,7 @@ internal sealed class RequestOptions
         Duration.Option("--valid-for", "How long the approval is valid, from --not-before if that is set. It can shorten a policy's time.");
 
     private readonly Option<DateTimeOffset?> notBefore =
-        Times.ExactOption("--not-before", "The start time. Approvers can vote immediately, and the request stays pending until then.");
+        Times.ExactOption("--not-before", "The start time, until which approval is delayed. The time for votes still starts now.");
 
     private readonly Option<string[]> approvers = new("--approver")
     {

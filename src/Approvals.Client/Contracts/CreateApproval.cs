@@ -46,7 +46,7 @@ public sealed record CreateApproval
     /// <summary>How many milliseconds an approval counts, at least 1; null: for ever.</summary>
     public long? ValidForMs { get; set; }
 
-    /// <summary>The start time, at most a year ahead. The request stays pending until then. Needs server 0.5.0.</summary>
+    /// <summary>The start time, at most a year ahead. It delays the approval, but not the deadline. Needs server 0.5.0.</summary>
     public DateTimeOffset? NotBefore { get; set; }
 
     /// <summary>What people see first, at most 8 values of the context; null: the service chooses.</summary>

@@ -1,0 +1,40 @@
+using Approvals.Host.Tests.Accounts;
+using Approvals.Host.Tests.Browser.Support;
+
+namespace Approvals.Host.Tests.Pages;
+
+[Trait("Tier", "Exhaustive")]
+public sealed class VotingDeadlinePageTests
+{
+    private const string Address = "/approvals/new";
+
+    [Fact]
+    public async Task Form_says_when_voting_closes_if_that_is_before_the_start_time()
+    {
+        await using var site = await LocalSite.StartAsync("sqlite");
+        using var olga = await site.JoinAsync("olga@example.com", ["operator", "requester"]);
+        var policy = new
+        {
+            requesters = (string[])["user:olga@example.com"],
+            approvers = (string[])["user:ann@example.com"],
+            timeoutMs = (long)TimeSpan.FromDays(4).TotalMilliseconds,
+        };
+        (await olga.CallAsync(HttpMethod.Put, "/api/policies/night", policy)).Status.ShouldBe(201);
+
+        (await PreviewAsync(olga, NoonInDays(7)))
+            .ShouldMatch(@"Voting closes on .*\d\d:\d\d.*, before the start time\. The request is rejected if it still needs votes then\.");
+        (await PreviewAsync(olga, NoonInDays(2))).ShouldNotContain("Voting closes");
+        (await PreviewAsync(olga, "")).ShouldNotContain("Voting closes");
+    }
+
+    private static string NoonInDays(int days) =>
+        FormattableString.Invariant($"{TimeProvider.System.GetUtcNow().AddDays(days):yyyy-MM-dd}T12:00");
+
+    private static async Task<string> PreviewAsync(BrowserClient user, string start)
+    {
+        var preview = await user.SubmitAsync(await user.GetAsync(Address), Address, ("title", "Migrate"), ("notBefore", start));
+        var text = preview.VisibleText();
+        text.ShouldContain("Who will be asked");
+        return text;
+    }
+}
