@@ -8,10 +8,12 @@ public sealed record PictureHeader(string Format, int Width, int Height)
 {
     public const int MaxSide = 10_000;
 
-    /// <summary>A small file can declare more pixels than a browser has memory for.</summary>
+    /// <summary>The limit for all pictures of a request on one page. Small files can declare more than a browser has memory for.</summary>
     public const int MaxPixels = 25_000_000;
 
-    public bool IsDisplayable => Width is > 0 and <= MaxSide && Height is > 0 and <= MaxSide && Width * Height <= MaxPixels;
+    public bool IsDisplayable => Width is > 0 and <= MaxSide && Height is > 0 and <= MaxSide && Pixels <= MaxPixels;
+
+    public long Pixels => (long)Width * Height;
 
     public string DataUrlPrefix => $"data:image/{Format};base64,";
 

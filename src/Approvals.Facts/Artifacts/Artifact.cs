@@ -48,6 +48,9 @@ public sealed record Artifact(ArtifactKind Kind, IReadOnlyList<ArtifactBlock> Bl
     /// <summary>Null for every other kind. Only the request's own page displays it.</summary>
     public Picture? Picture { get; init; }
 
+    /// <summary>The pixels that a browser decodes to display <see cref="Picture"/>; 0 for every other kind.</summary>
+    public long Pixels => Picture?.Header.Pixels ?? 0;
+
     public bool IsComplete => OmittedBlocks == 0 && Blocks.All(block => block.OmittedCharacters == 0);
 
     public string Format => Kind switch

@@ -1,8 +1,9 @@
+using Approvals.Common.Pictures;
 using Approvals.Web.Facts;
 
 namespace Approvals.Web.ArtifactReview;
 
-/// <summary>Divides the rows of all artifacts into pages of a bounded size. Every row is on exactly one page.</summary>
+/// <summary>Divides the rows of all artifacts into pages of bounded bytes and pixels. Every row is on exactly one page.</summary>
 public sealed class Pagination
 {
     /// <summary>Enough for the largest context of ordinary code.</summary>
@@ -17,6 +18,7 @@ public sealed class Pagination
     private readonly List<ArtifactPlace> starts = [new(1)];
     private readonly List<ReviewArtifact> content = [];
     private long used;
+    private long usedPixels;
 
     private Pagination(IReadOnlyList<ReviewArtifact> artifacts, int wanted)
     {
@@ -49,9 +51,13 @@ public sealed class Pagination
         var source = artifact.Source;
         var fields = source.Fields.Select(field => field.Key + field.Value);
         string[] head = [artifact.Title, source.Summary ?? "", source.Coverage ?? "", .. source.Warnings, .. source.Notes, .. fields];
+        if (usedPixels + source.Pixels > PictureHeader.MaxPixels)
+            StartPage(artifact.Place);
         Reserve(BytesOfArtifact + CostOf(head), artifact.Place);
         var startsOnPage = IsOnPage;
         var blocks = artifact.Blocks.Select(Add).OfType<ReviewBlock>().ToList();
+        // A picture appears again if its caption has started a new page, so it counts toward the page on which it ends.
+        usedPixels += source.Pixels;
         if (startsOnPage || blocks.Count > 0)
             content.Add(artifact with { Blocks = blocks });
     }
@@ -77,12 +83,15 @@ public sealed class Pagination
     private void Reserve(long bytes, ArtifactPlace place)
     {
         if (used > 0 && used + bytes > BytesOfPage)
-        {
-            starts.Add(place);
-            used = 0;
-        }
-
+            StartPage(place);
         used += bytes;
+    }
+
+    private void StartPage(ArtifactPlace place)
+    {
+        starts.Add(place);
+        used = 0;
+        usedPixels = 0;
     }
 
     private static long CostOf(IEnumerable<string> pieces) => pieces.Sum(text => (long)BytesOfPiece + text.Sum(Brief.Cost.OfCharacter));
