@@ -210,8 +210,8 @@ call() (
     if bearer=$(token); then
       response=$({ option header "Authorization: Bearer $bearer"; say "$configuration"; } |
         curl -sS --max-time 70 -A approvals-shell/0.7.0 -K - -D - -w '\ncode: %{http_code} %{redirect_url}' "$@") || fault=$?
-      # 60: curl cannot verify the server's certificate.
-      [ "$fault" != 60 ] || say 'To trust a private certificate authority, set CURL_CA_BUNDLE to its PEM file.' >&2
+      # 60: curl has refused the server's certificate, and has printed the cause. The exit code is the same for every cause.
+      [ "$fault" != 60 ] || say 'If curl reports an unknown issuer or a self-signed certificate, set CURL_CA_BUNDLE to its PEM file.' >&2
     else
       response=$(printf '{"detail":"%s"}\ncode: 401' "$(json "$bearer")")
     fi

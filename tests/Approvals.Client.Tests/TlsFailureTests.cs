@@ -5,12 +5,12 @@ namespace Approvals.Client.Tests;
 public sealed class TlsFailureTests
 {
     [Fact]
-    public async Task Refused_certificate_is_reported_with_its_cause_and_the_remedy()
+    public async Task Refusal_without_error_codes_is_reported_with_its_cause_and_no_guessed_remedy()
     {
         var failure = await FailureOfAsync(new AuthenticationException("The chain is partial."));
 
         failure.Code.ShouldBe(ErrorCodes.Unavailable);
-        failure.Message.ShouldContain("The TLS handshake failed (The chain is partial). To trust a private certificate authority");
+        failure.Message.ShouldEndWith("The TLS handshake failed (The chain is partial).");
     }
 
     [Fact]

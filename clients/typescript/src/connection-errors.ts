@@ -15,13 +15,23 @@ interface Cause {
 
 const certificateCodes = /CERT|^UNABLE_TO_VERIFY_LEAF_SIGNATURE$|^INVALID_(CA|PURPOSE)$/;
 
+const unknownIssuerCodes = /SELF_SIGNED_CERT|^UNABLE_TO_GET_ISSUER_CERT|^UNABLE_TO_VERIFY_LEAF_SIGNATURE$/;
+
 const largestBody = 256 * 1024;
 
 export function certificateError(url: string, failure: unknown): ApprovalsError | undefined {
   const { code, message } = causeOf(failure);
   if (!certificateCodes.test(`${code}`)) return undefined;
-  const advice = "To trust a private certificate authority, set NODE_EXTRA_CA_CERTS.";
-  return new ConnectionSetupError(`The certificate of ${url} is not trusted (${message}). ${advice}`, null, null, null, failure);
+  const text = `The certificate of ${url} is not trusted (${message}). ${certificateAdvice(`${code}`)}`;
+  return new ConnectionSetupError(text.trimEnd(), null, null, null, failure);
+}
+
+/** Returns an empty string for an uncommon error. */
+function certificateAdvice(code: string): string {
+  if (code === "CERT_HAS_EXPIRED") return "It has expired. Renew it, or check this machine's clock.";
+  if (code === "CERT_NOT_YET_VALID") return "It is not valid yet. Check this machine's clock.";
+  if (code === "ERR_TLS_CERT_ALTNAME_INVALID") return "It is for another host. Check the URL, or install a certificate for this host.";
+  return unknownIssuerCodes.test(code) ? "To trust a private certificate authority, set NODE_EXTRA_CA_CERTS." : "";
 }
 
 /** The server closes the connection during the upload of a body that is too large, so its 413 response can be lost. */

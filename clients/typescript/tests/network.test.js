@@ -8,6 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import * as tls from "node:tls";
+import { fileURLToPath } from "node:url";
 import { approver, Program } from "./service.js";
 
 const folder = mkdtempSync(join(tmpdir(), "approvals-client-"));
@@ -56,6 +57,22 @@ async function assertCall(t, environment, exitCode, output) {
 }
 
 test("An untrusted certificate fails immediately", (t) => assertCall(t, direct, 10, /is not trusted .*NODE_EXTRA_CA_CERTS/));
+
+const invalidCertificates = [
+  ["An expired certificate", ["127.0.0.1", "2000", "2001"], /It has expired\. .*clock\.$/m],
+  ["A certificate that is not valid yet", ["127.0.0.1", "2998", "2999"], /It is not valid yet\. .*clock\.$/m],
+  ["A certificate for another host", ["127.0.0.2", "2000", "2999"], /It is for another host\. .*this host\.$/m],
+];
+
+for (const [name, terms, advice] of invalidCertificates) {
+  test(`${name} gets its own advice`, async (t) => {
+    const own = mkdtempSync(join(folder, "invalid-"));
+    execFileSync("sh", [fileURLToPath(new URL("../../../tests/self-signed.sh", import.meta.url)), own, ...terms], { stdio: "pipe" });
+    const trusted = join(own, "certificate.pem");
+    const ownPort = await listen(tls.createServer({ key: readFileSync(join(own, "key.pem")), cert: readFileSync(trusted) }));
+    await assertCall(t, { ...clean, APPROVALS_URL: `https://127.0.0.1:${ownPort}`, NODE_EXTRA_CA_CERTS: trusted }, 10, advice);
+  });
+}
 
 test("NODE_EXTRA_CA_CERTS trusts it", (t) => assertCall(t, { ...direct, NODE_EXTRA_CA_CERTS: certificate }, 0, /^pending$/m));
 

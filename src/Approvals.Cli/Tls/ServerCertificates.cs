@@ -1,7 +1,7 @@
 using System.Net.Security;
 using System.Runtime.CompilerServices;
-using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
+using Approvals.Client;
 
 namespace Approvals.Cli.Tls;
 
@@ -24,7 +24,10 @@ internal static class ServerCertificates
     public static SocketsHttpHandler Configure(SocketsHttpHandler handler)
     {
         if (Store is not { } store)
+        {
+            handler.SslOptions.RemoteCertificateValidationCallback = InvalidCertificateException.Validate;
             return handler;
+        }
 
         // SslStream builds a chain before the callback. That chain has no root, and must not download the missing issuer.
         handler.SslOptions.CertificateChainPolicy = new X509ChainPolicy
@@ -34,7 +37,7 @@ internal static class ServerCertificates
             RevocationMode = handler.SslOptions.CertificateRevocationCheckMode,
         };
         handler.SslOptions.RemoteCertificateValidationCallback =
-            (_, certificate, chain, errors) => Validate(store, certificate, chain, errors);
+            (sender, certificate, chain, errors) => Validate(store, sender, certificate, chain, errors);
         return handler;
     }
 
@@ -59,8 +62,9 @@ internal static class ServerCertificates
         }
     }
 
-    /// <exception cref="AuthenticationException">The certificate is invalid. Returning false would hide the cause.</exception>
-    private static bool Validate(RuntimeRootStore store, X509Certificate? certificate, X509Chain? rootless, SslPolicyErrors errors)
+    /// <exception cref="InvalidCertificateException">The certificate is invalid. Returning false would hide the cause.</exception>
+    private static bool Validate(
+        RuntimeRootStore store, object sender, X509Certificate? certificate, X509Chain? rootless, SslPolicyErrors errors)
     {
         if (certificate is not X509Certificate2 leaf || rootless is null)
             return false;
@@ -68,12 +72,10 @@ internal static class ServerCertificates
         // SslStream has added the server's other certificates and the required key usage to this policy.
         var policy = rootless.ChainPolicy;
         if (!IsValidWithCandidates(store, leaf, policy))
-            RequireValidWithAllRoots(store, leaf, policy, errors);
+            RequireValidWithAllRoots(store, sender, leaf, policy, errors);
 
         var otherErrors = errors & ~SslPolicyErrors.RemoteCertificateChainErrors;
-        if (otherErrors != SslPolicyErrors.None)
-            throw FailureOf(otherErrors);
-        return true;
+        return InvalidCertificateException.Validate(sender, certificate, chain: null, otherErrors);
     }
 
     private static bool IsValidWithCandidates(RuntimeRootStore store, X509Certificate2 leaf, X509ChainPolicy policy)
@@ -101,23 +103,15 @@ internal static class ServerCertificates
     }
 
     private static void RequireValidWithAllRoots(
-        RuntimeRootStore store, X509Certificate2 leaf, X509ChainPolicy policy, SslPolicyErrors errors)
+        RuntimeRootStore store, object sender, X509Certificate2 leaf, X509ChainPolicy policy, SslPolicyErrors errors)
     {
         store.Restore();
         using var chain = new X509Chain { ChainPolicy = policy.Clone() };
         chain.ChainPolicy.TrustMode = X509ChainTrustMode.System;
         chain.ChainPolicy.DisableCertificateDownloads = false;
-        if (chain.Build(leaf))
-            return;
-        if (errors != SslPolicyErrors.RemoteCertificateChainErrors)
-            throw FailureOf(errors);
-
-        var faults = chain.ChainStatus.Aggregate(X509ChainStatusFlags.NoError, (all, fault) => all | fault.Status);
-        throw new AuthenticationException($"The remote certificate is invalid because of errors in the certificate chain: {faults}");
+        if (!chain.Build(leaf))
+            throw InvalidCertificateException.Of(sender, chain, errors);
     }
-
-    private static AuthenticationException FailureOf(SslPolicyErrors errors) =>
-        new($"The remote certificate is invalid according to the validation procedure: {errors}");
 
     private static X509Certificate2Collection UserCertificates(StoreName name)
     {

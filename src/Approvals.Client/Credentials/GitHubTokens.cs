@@ -19,6 +19,7 @@ internal sealed class GitHubTokens(string audience, Func<string, string?> variab
     {
         AllowAutoRedirect = false,
         PooledConnectionLifetime = TimeSpan.FromMinutes(2),
+        SslOptions = { RemoteCertificateValidationCallback = InvalidCertificateException.Validate },
     })
     {
         Timeout = TimeSpan.FromSeconds(10),

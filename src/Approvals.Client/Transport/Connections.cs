@@ -18,6 +18,7 @@ internal static class Connections
         ConnectTimeout = TimeSpan.FromSeconds(10),
         MaxConnectionsPerServer = Most,
         PooledConnectionLifetime = TimeSpan.FromMinutes(2),
+        SslOptions = { RemoteCertificateValidationCallback = InvalidCertificateException.Validate },
     };
 
     /// <summary>A base address must end with a slash, because otherwise its last segment is replaced by the path of the call.</summary>

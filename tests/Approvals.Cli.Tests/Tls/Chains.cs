@@ -40,6 +40,9 @@ internal static class Chains
             "cross-signed" => ([leaf, issuer, crossSigned], [oldRoot.NewRoot()]),
             "cross-signed by an expired root" => ([leaf, issuer, crossSigned], [root, Expired(oldRoot, oldRoot, Party.CaRole)]),
             "expired" => ([Expired(Issuer, Server, Party.HostName()), issuer], [root]),
+            "not yet valid" => ([Issuer.Certify(Server, [Party.HostName()], fromDay: 1, untilDay: 2), issuer], [root]),
+            "expired issuer" => ([leaf, Expired(Root, Issuer, Party.CaRole)], [root]),
+            "expired, self-signed and for another host" => ([Expired(Server, Server, Party.HostName("127.0.0.2"))], [root]),
             "wrong host" => ([Issuer.Certify(Server, [Party.HostName("127.0.0.2")]), issuer], [root]),
             "wrong usage" => ([Issuer.Certify(Server, [Party.HostName(), clientOnly]), issuer], [root]),
             "self-signed" => ([selfSigned], [root]),
@@ -57,7 +60,7 @@ internal static class Chains
     }
 
     private static X509Certificate2 Expired(Party issuer, Party subject, X509Extension extension) =>
-        issuer.Certify(subject, [extension], isExpired: true);
+        issuer.Certify(subject, [extension], untilDay: -1);
 
     /// <summary>A name constraint that permits one /8 network.</summary>
     private static X509Extension OnlyNetwork(string firstByte) =>

@@ -26,7 +26,8 @@ internal sealed record Party(string Name)
 
     public X509Certificate2 NewRoot() => Certify(this, [CaRole]);
 
-    public X509Certificate2 Certify(Party subject, X509Extension[] extensions, bool isExpired = false)
+    /// <summary>The days of the validity period count from today.</summary>
+    public X509Certificate2 Certify(Party subject, X509Extension[] extensions, int fromDay = -2, int untilDay = 1)
     {
         var request = new CertificateRequest($"CN={subject.Name}", subject.Key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(subject.KeyId, critical: false));
@@ -35,8 +36,8 @@ internal sealed record Party(string Name)
             request.CertificateExtensions.Add(extension);
 
         var issuer = new X500DistinguishedName($"CN={Name}");
-        var notAfter = Now.AddDays(isExpired ? -1 : 1);
         byte[] serialNumber = [1, .. RandomNumberGenerator.GetBytes(8)];
-        return request.Create(issuer, X509SignatureGenerator.CreateForECDsa(Key), Now.AddDays(-2), notAfter, serialNumber);
+        var signer = X509SignatureGenerator.CreateForECDsa(Key);
+        return request.Create(issuer, signer, Now.AddDays(fromDay), Now.AddDays(untilDay), serialNumber);
     }
 }

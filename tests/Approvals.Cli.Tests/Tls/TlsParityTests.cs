@@ -50,6 +50,7 @@ public sealed class TlsParityTests : IDisposable
     [InlineData("two roots with one name", null, true)]
     [InlineData("wrong host", "RemoteCertificateNameMismatch", false)]
     [InlineData("expired", "NotTimeValid", true)]
+    [InlineData("not yet valid", "is not valid until", true)]
     [InlineData("wrong usage", "NotValidForUsage", true)]
     [InlineData("self-signed", "UntrustedRoot", true)]
     [InlineData("outside a name constraint", "HasNotPermittedNameConstraint", true)]

@@ -11,6 +11,7 @@ import uuid
 from email.message import Message
 from typing import Any, Callable, Dict, NamedTuple, Optional, Union
 
+from ._certificates import advice_for
 from ._errors import (
     ApprovalsException,
     ErrorCodes,
@@ -263,10 +264,10 @@ def read(body: bytes) -> Any:
 def _untrusted(
     url: str, invalid: ssl.SSLCertVerificationError
 ) -> UntrustedCertificate:
-    failure = UntrustedCertificate(
-        f"The certificate of {url} is not trusted ({invalid.verify_message}). "
-        "To trust a private certificate authority, set SSL_CERT_FILE."
-    )
+    cause = invalid.verify_message.rstrip(".")
+    reason = f"The certificate of {url} is not trusted ({cause})."
+    advice = advice_for(invalid.verify_code)
+    failure = UntrustedCertificate(f"{reason} {advice}".rstrip())
     failure.verify_code = invalid.verify_code
     failure.verify_message = invalid.verify_message
     return failure
