@@ -1,5 +1,6 @@
 # The service, built by the SDK and run by the runtime alone, not as root.
 # The SDK runs on the machine that builds, and compiles for the one that the image is for.
+# Build with "docker buildx build" or Buildah. Docker's legacy builder does not set the platform variables.
 FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 ARG TARGETARCH
 WORKDIR /source

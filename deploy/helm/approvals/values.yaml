@@ -65,7 +65,9 @@ ingress:
   tlsSecretName: approvals-tls
   # Sends calls about a request to the node that hosts it. Requires the HAProxy Kubernetes Ingress Controller.
   routeByShard: false
-  # These ingress-nginx annotations allow long polls, WebSockets, server-sent events, large response headers and large SCIM groups.
+  # Every ingress must wait at least 75 seconds for a response, because long polls last up to 60 seconds.
+  # These annotations are for ingress-nginx, which is retired. They also allow server-sent events, large response headers and large
+  # SCIM groups. The chart adds haproxy.org/timeout-server. For any other controller, add its own annotations.
   annotations:
     nginx.ingress.kubernetes.io/proxy-read-timeout: "3600"
     nginx.ingress.kubernetes.io/proxy-body-size: 4m

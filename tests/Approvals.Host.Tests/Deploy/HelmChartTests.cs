@@ -77,6 +77,31 @@ public sealed class HelmChartTests
         (await HelmChart.RenderAsync(Everything)).One<V1Ingress>().Metadata.Annotations["nginx.ingress.kubernetes.io/proxy-body-size"]
             .ShouldBe("4m");
 
+    [Theory]
+    [InlineData("{}", "75s")]
+    [InlineData("{ haproxy.org/timeout-server: 5m }", "5m")]
+    public async Task Ingress_outlasts_a_long_poll_with_either_controller(string own, string timeout)
+    {
+        var objects = await HelmChart.RenderAsync($"ingress: {{ enabled: true, host: approvals.example.com, annotations: {own} }}");
+
+        var annotations = objects.One<V1Ingress>().Metadata.Annotations;
+        annotations["haproxy.org/timeout-server"].ShouldBe(timeout);
+        annotations["nginx.ingress.kubernetes.io/proxy-read-timeout"].ShouldBe("3600");
+    }
+
+    [Fact]
+    public async Task Manual_names_the_controller_of_every_default_annotation_and_the_timeout_for_any_other()
+    {
+        var annotations = (await HelmChart.RenderAsync(Everything)).One<V1Ingress>().Metadata.Annotations;
+        var documented = new MarkdownPage("docs/start/install.md").Rows("Controller").Select(row => MarkdownPage.Code(row[1]));
+
+        annotations.Keys.Select(PrefixOf).Distinct().ShouldBe(documented.OfType<string>().Select(PrefixOf), ignoreOrder: true);
+        var seconds = annotations["haproxy.org/timeout-server"].TrimEnd('s');
+        Repository.Read("docs/start/install.md").ShouldContain($"must wait at least {seconds} seconds for a response");
+
+        static string PrefixOf(string annotation) => annotation.Split('/')[0];
+    }
+
     [Fact]
     public async Task Metrics_have_a_port_to_which_the_ingress_does_not_lead()
     {
@@ -245,6 +270,7 @@ public sealed class HelmChartTests
     [InlineData("{}", "instance=gate --tail=-1 | grep -o 'http[^ ]*/invite/[[:alnum:]]*' | tail -n 1")]
     [InlineData("settings: { PublicUrl: 'https://gate.example.org' }", "Route https://gate.example.org to port 80")]
     [InlineData(Everything, "Check that https://approvals.example.com opens")]
+    [InlineData(Everything, "ingress controller waits at least 75 seconds")]
     [InlineData("settings: { Auth__Oidc__Authority: 'https://login.example.org' }", "sign in through your identity provider")]
     public async Task Notes_lead_to_the_first_sign_in(string values, string step) =>
         (await HelmChart.NotesAsync(values)).ShouldContain(step);

@@ -4,9 +4,9 @@
 {{- if .Values.ingress.routeByShard }}
 {{- $snippet := "haproxy.org/backend-config-snippet" }}
 {{- $_ := set $annotations $snippet (printf "%s\n%s" (include "approvals.shardRules" .) (get $annotations $snippet) | trim) }}
-{{- /* The controller's default timeout is shorter than a long poll. */}}
-{{- $annotations = merge $annotations (dict "haproxy.org/timeout-server" "75s") }}
 {{- end }}
+{{- /* The default timeout of the HAProxy Kubernetes Ingress Controller is shorter than a long poll. */}}
+{{- $annotations = merge $annotations (dict "haproxy.org/timeout-server" "75s") }}
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
