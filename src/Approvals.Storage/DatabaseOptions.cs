@@ -29,9 +29,6 @@ public sealed class DatabaseOptions
         ? new SqliteConnectionStringBuilder(ConnectionString).DataSource
         : ConnectionString);
 
-    /// <summary>The file that exists once the SQLite database has been copied to PostgreSQL; null for another provider.</summary>
-    public string? MoveMarker => SqliteFile is { } file ? SqliteFiles.MoveMarkerOf(file) : null;
-
     /// <summary>True if the storage keeps commits without PostgreSQL's <c>fsync</c> and <c>full_page_writes</c>.</summary>
     public bool DurableStorage { get; init; }
 

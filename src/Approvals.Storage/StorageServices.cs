@@ -186,6 +186,7 @@ public static class StorageServices
         .AddSingleton<ISessionSettings, PostgresSessionCheck>()
         .AddSingleton<IClusterDirectory, ClusterNodes>()
         .AddSingleton<IJournalViewConnection, PostgresViewConnection>()
+        .AddSingleton<IRestoredSchema, PostgresSchema>()
         .AddSingleton<ISchema, PostgresSchema>();
 
     private static IServiceCollection AddSqlite(this IServiceCollection services, DatabaseOptions options) => services
@@ -202,5 +203,6 @@ public static class StorageServices
         .AddSingleton<IDatabaseIntegrity, SqliteIntegrity>()
         .AddSingleton<IDeliveryQueue, SqliteDeliveryQueue>()
         .AddSingleton<IJournalViewConnection, SqliteViewConnection>()
+        .AddSingleton<IRestoredSchema, SqliteSchema>()
         .AddSingleton<ISchema, SqliteSchema>();
 }

@@ -5,12 +5,14 @@ public interface ISchema
 {
     /// <summary>
     /// Applies missing migrations under a lock. Throws an exception with one clear line for unsafe settings, a changed migration,
-    /// a newer schema with which this version cannot work, or a running node from before the previous release.
+    /// a newer schema with which this version cannot work, a retired database, or a running node from before the previous release.
     /// </summary>
     /// <param name="progress">Called often while all approvals are written anew, with a number and what it counts.</param>
     Task<SchemaDifference> PrepareAsync(CancellationToken cancellationToken, Action<long, string>? progress = null);
 
-    /// <summary>What <see cref="PrepareAsync"/> would find. Changes nothing, and throws as it does, except for running nodes.</summary>
+    /// <summary>
+    /// What <see cref="PrepareAsync"/> would find. Changes nothing, and throws as it does, except for running nodes and a retired database.
+    /// </summary>
     Task<SchemaDifference> CompareAsync(CancellationToken cancellationToken);
 
     /// <summary>Takes back the migrations after a version, so that an older program can start. The service must not run.</summary>

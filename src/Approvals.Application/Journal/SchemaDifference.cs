@@ -8,6 +8,9 @@ public sealed record SchemaDifference(IReadOnlyList<string> Missing, IReadOnlyLi
     /// <summary>True if the database does not exist, or has no schema yet.</summary>
     public bool IsDatabaseNew { get; init; }
 
+    /// <summary>Null unless the database was copied or replaced. No node starts on it then.</summary>
+    public Retirement? Retirement { get; init; }
+
     /// <summary>True if the database has the schema of this version.</summary>
     public bool IsNone => Missing.Count == 0 && Newer.Count == 0;
 

@@ -3,6 +3,7 @@ using System.Data.Common;
 using System.Net.Sockets;
 using Approvals.Application.Journal;
 using Approvals.Application.Restores;
+using Approvals.Storage.Migrations;
 using Approvals.Storage.Postgres;
 using Approvals.Storage.Restores;
 using Approvals.Storage.Sqlite;
@@ -37,7 +38,7 @@ public sealed class CarryOver(Func<DatabaseOptions, IServiceProvider> openStorag
         previous = OnlyRecords ? null : previous;
         var services = openStorage(restored);
         await using var lifetime = (IAsyncDisposable)services;
-        await services.GetRequiredService<ISchema>().PrepareAsync(cancellationToken, progress);
+        await services.GetRequiredService<IRestoredSchema>().PrepareForRestoreAsync(progress, cancellationToken);
         var database = services.GetRequiredService<SqlDatabase>();
         if (await LiveNodes.FindAsync(database, cancellationToken) is { } node)
             throw new SchemaException($"Node {node} is still using this database. Stop all nodes, and try again.");
@@ -55,10 +56,16 @@ public sealed class CarryOver(Func<DatabaseOptions, IServiceProvider> openStorag
             session => RestoreRows.NeedsReviewAsync(session, cancellationToken), cancellationToken);
 
         // From here on, any failure leaves the restore incomplete.
-        await database.Requests.TransactionAsync(session => rows.StartAsync(session, cancellationToken), cancellationToken);
+        await database.Requests.TransactionAsync(
+            async session =>
+            {
+                await RetirementMark.RemoveAsync(session, cancellationToken);
+                await rows.StartAsync(session, cancellationToken);
+            },
+            cancellationToken);
         await database.Unlimited.ExecuteAsync(ExpireLeases, null, cancellationToken);
         var result = continuity is null
-            ? new CarryOverResult(FrozenDictionary<string, int>.Empty, Unreadable: [], Lost: null) { Doubt = failure }
+            ? WithoutPrevious(failure)
             : await CarryOverAsync(continuity, earlierFiles, services, progress, cancellationToken);
         // A wrong --from can be corrected. On SQLite, another attempt starts from the backup again.
         var canBeCorrected = previous is not null && database is PostgresDatabase;
@@ -70,8 +77,8 @@ public sealed class CarryOver(Func<DatabaseOptions, IServiceProvider> openStorag
                 : RestoreRows.LeaveIncompleteAsync(session, isFinal, cancellationToken),
             cancellationToken);
         // The recorded restore covers whatever happened in a copy of the file.
-        if (restored.MoveMarker is { } marker)
-            File.Delete(marker);
+        if (restored.SqliteFile is { } file)
+            File.Delete(SqliteFiles.MoveMarkerOf(file));
         return result with { CanBeCorrected = !result.IsComplete && !isFinal };
     }
 
@@ -91,6 +98,13 @@ public sealed class CarryOver(Func<DatabaseOptions, IServiceProvider> openStorag
         return await LiveNodes.FindAsync(database, cancellationToken) is not null && await database.Requests.TransactionAsync(
             session => new RestoreRows(database.Dialect).ReviewAsync(session, cancellationToken), cancellationToken);
     }
+
+    /// <param name="failure">Null if no previous database was named.</param>
+    private static CarryOverResult WithoutPrevious(string? failure) => new(FrozenDictionary<string, int>.Empty, Unreadable: [], Lost: null)
+    {
+        Doubt = failure,
+        Retirement = failure is null ? null : new RetirementResult("it cannot be opened"),
+    };
 
     private static async Task<(DbConnection? Connection, string? Failure)> OpenAsync(
         DatabaseOptions restored, string? previous, CancellationToken cancellationToken)
@@ -120,13 +134,21 @@ public sealed class CarryOver(Func<DatabaseOptions, IServiceProvider> openStorag
         var restrictions = new RestrictionCarryOver(services, progress);
         // A server that was started after the loss has created an empty database, which knows nothing about the backup.
         if (!await restrictions.IsSameInstallationAsync(previous, cancellationToken))
-            return new CarryOverResult(restrictions.Carried, [Everything], Lost: null);
+        {
+            var unmarked = new RetirementResult("it was not recognized as this installation's database");
+            return new CarryOverResult(restrictions.Carried, [Everything], Lost: null) { Retirement = unmarked };
+        }
+
+        // The mark comes before the reads, so that no node can add a restriction after them. A SQLite file is locked instead.
+        var retirement = restored is PostgresDatabase
+            ? await previous.RetireAsync((await PreviousPostgres.ReadAttemptsAsync(restored, cancellationToken))[0], cancellationToken)
+            : null;
         var doubt = await continuity.FindDoubtAsync(progress, cancellationToken);
         var requests = await restrictions.ApplyAsync(previous, cancellationToken);
         if (doubt is not null)
             await restrictions.ApplyFilesAsync(earlierFiles, cancellationToken);
         var lost = await ListLostAsync(previous, restored, requests, cancellationToken);
-        return new CarryOverResult(restrictions.Carried, previous.Unreadable, lost) { Doubt = doubt };
+        return new CarryOverResult(restrictions.Carried, previous.Unreadable, lost) { Doubt = doubt, Retirement = retirement };
     }
 
     private static async Task<RedoList> ListLostAsync(

@@ -11,6 +11,9 @@ public sealed record CarryOverResult(IReadOnlyDictionary<string, int> Carried, I
     /// <summary>True if another carry-over can still complete this incomplete restore.</summary>
     public bool CanBeCorrected { get; init; }
 
+    /// <summary>Null if no previous database was named, or if it is a backup file.</summary>
+    public RetirementResult? Retirement { get; init; }
+
     public bool WasRead => Lost is not null && Unreadable.Count == 0;
 
     public bool IsComplete => WasRead && Doubt is null;

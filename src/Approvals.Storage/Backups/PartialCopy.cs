@@ -1,3 +1,4 @@
+using Approvals.Storage.Migrations;
 using Approvals.Storage.Restores;
 using Approvals.Storage.Sqlite;
 using Dapper;
@@ -65,6 +66,14 @@ internal sealed class PartialCopy : IDisposable
     {
         using var copy = OpenForWriting();
         RestoreRows.MarkAsBackup(copy, TimeProvider.System.GetUtcNow());
+    }
+
+    /// <summary>The mark describes only the original. Using the copy is a restore, which checks for lost changes itself.</summary>
+    /// <returns>True if the original is retired.</returns>
+    public bool RemoveRetirement()
+    {
+        using var copy = OpenForWriting();
+        return copy.Execute(RetirementMark.DeleteSql) > 0;
     }
 
     /// <summary>Changes the copy before it gets its name, so that no server can open it without the restrictions.</summary>

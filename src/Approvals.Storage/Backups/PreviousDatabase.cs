@@ -1,6 +1,8 @@
 using System.Data.Common;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
+using Approvals.Application.Journal;
+using Approvals.Storage.Migrations;
 using Microsoft.Data.Sqlite;
 
 namespace Approvals.Storage.Backups;
@@ -43,6 +45,24 @@ internal sealed class PreviousDatabase(DbConnection connection)
             return null;
         }
     }
+
+    /// <returns>Null if the database is not retired, or if the read failed.</returns>
+    public async Task<Retirement?> FindRetirementAsync(string subject, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await RetirementMark.ReadAsync(connection, cancellationToken);
+        }
+        catch (Exception failure) when (IsDamage(failure))
+        {
+            MarkUnreadable(subject);
+            return null;
+        }
+    }
+
+    /// <inheritdoc cref="DatabaseRetirement.RetireAsync(DbConnection, string, CancellationToken)"/>
+    public Task<RetirementResult> RetireAsync(string successor, CancellationToken cancellationToken) =>
+        DatabaseRetirement.RetireAsync(connection, successor, cancellationToken);
 
     /// <summary>Returns the rows up to the first one that cannot be read.</summary>
     public async IAsyncEnumerable<object?[]> StreamAsync(

@@ -1,10 +1,10 @@
+using Approvals.Application.Journal;
 using Approvals.Domain.Audit;
 using Approvals.Storage.Restores;
-using Approvals.Storage.Sqlite;
 
 namespace Approvals.Storage.Backups;
 
-/// <summary>Reads what the previous database says about itself: that it is a backup, was moved, or has lost changes.</summary>
+/// <summary>Reads what the previous database says about itself: that it is a backup, is retired, or has lost changes.</summary>
 internal static class PreviousMarks
 {
     private const string Subject = "its earlier restores";
@@ -14,8 +14,8 @@ internal static class PreviousMarks
     /// <returns>The predicate of a sentence about the database; null if it has no mark.</returns>
     public static async Task<string?> FindAsync(PreviousDatabase previous, SqlDatabase restored, CancellationToken token)
     {
-        if (previous.FilePath is { } path && File.Exists(SqliteFiles.MoveMarkerOf(path)))
-            return "was moved to PostgreSQL";
+        if (await previous.FindRetirementAsync(Subject, token) is { } retirement && !await IsSuccessorAsync(restored, retirement, token))
+            return "was retired by an earlier copy or restore";
         if (await IsUnmarkedBackupAsync(previous, token))
             return IsBackup;
         if (!await previous.HasTableAsync(Subject, "incomplete_restores", token))
@@ -29,6 +29,22 @@ internal static class PreviousMarks
             return IsBackup;
         return later.Count > 0 ? HasLostChanges : null;
     }
+
+    public static async Task<bool> IsBackupAsync(PreviousDatabase previous, CancellationToken token)
+    {
+        if (await IsUnmarkedBackupAsync(previous, token))
+            return true;
+        if (!await previous.HasTableAsync(Subject, "incomplete_restores", token))
+            return false;
+        const string Sql = "SELECT entry_hash FROM incomplete_restores WHERE NOT is_final";
+        var started = await previous.TryQueryAsync(Subject, Sql, null, row => row.GetString(0), token) ?? [];
+        return started.Any(RestoreRows.IsBackupMark);
+    }
+
+    /// <summary>On SQLite, every attempt starts from a new copy of the backup.</summary>
+    private static async Task<bool> IsSuccessorAsync(SqlDatabase restored, Retirement retirement, CancellationToken token) =>
+        restored.Dialect == SqlDialect.Postgres
+        && (await PreviousPostgres.ReadAttemptsAsync(restored, token)).Contains(retirement.Successor, StringComparer.Ordinal);
 
     /// <summary>Before 0.6.0, backups had no mark. Only a backup or a newly restored file is not in write-ahead log mode.</summary>
     private static async Task<bool> IsUnmarkedBackupAsync(PreviousDatabase previous, CancellationToken token)

@@ -1,5 +1,7 @@
 using System.Data.Common;
+using Approvals.Domain.Audit;
 using Approvals.Storage.Postgres;
+using Approvals.Storage.Restores;
 using Npgsql;
 
 namespace Approvals.Storage.Backups;
@@ -23,6 +25,16 @@ internal static class PreviousPostgres
         var theirs = await previous.QueryAsync(IdentitySql, null, row => row.GetString(0), token);
         return theirs.SequenceEqual(await restored.Requests.QueryAsync(IdentitySql, null, row => row.GetString(0), token));
     }
+
+    /// <summary>Identifies the carry-overs into a database, newest first. A dump or template copy of it has another OID.</summary>
+    public static Task<IReadOnlyList<string>> ReadAttemptsAsync(SqlDatabase restored, CancellationToken token) =>
+        restored.Unlimited.QueryAsync(
+            $"""
+            SELECT concat(d.oid, ' ', l.hash) FROM admin_log l, pg_database d
+            WHERE d.datname = current_database() AND l.subject = '{RestoreEntries.Subject}' AND l.type = '{AdminChain.RestoreType}'
+            ORDER BY l.position DESC
+            """,
+            null, row => row.GetString(0), token);
 
     /// <summary>A node on the previous database would accept restrictions that are never carried over.</summary>
     public static async Task RefuseIfInUseAsync(PreviousDatabase previous, CancellationToken token)

@@ -12,6 +12,10 @@ namespace Approvals.Storage.Backups;
 public static class SqliteRestore
 {
     private const string ListName = "redo.txt";
+
+    /// <summary>This file shows that the mark on the previous database is from the unfinished restore, whose copy was never used.</summary>
+    private const string OwnMarkName = "retiring";
+
     private const string KeptSuffix = ".before-restore";
 
     /// <param name="cancellationToken">Takes effect only until the first file moves.</param>
@@ -76,16 +80,29 @@ public static class SqliteRestore
         var previous = Path.Combine(folder, Path.GetFileName(path));
         // If both exist, the interrupted restore had already put its copy in place.
         MoveFiles(path, File.Exists(previous) && File.Exists(path) ? UnusedName(Path.Combine(folder, "interrupted")) : folder);
+        var ownMark = Path.Combine(folder, OwnMarkName);
+        if (File.Exists(ownMark))
+            await DatabaseRetirement.TryReactivateFileAsync(previous, CancellationToken.None);
         var carried = await copy.CarryOverAsync(carryOver, previous, FindReplacedFiles(path), observer);
         copy.Publish();
         var redo = carried.IsComplete
             ? carried.Lost!
             : LostChanges.Find(previous, path, observer.StartStep("comparing with the previous database"));
-        var isSaved = TrySave(redo, Path.Combine(folder, ListName));
+        var isSaved = TrySave(redo.Lines(int.MaxValue), Path.Combine(folder, ListName));
+        // No server starts on the restored file until the folder is renamed.
+        carried = carried with { Retirement = await RetireAsync(previous, ownMark) };
         var kept = UnusedName(path + KeptSuffix);
         Directory.Move(folder, kept);
         NativeFiles.SyncFolder(Path.GetDirectoryName(path)!);
+        File.Delete(Path.Combine(kept, OwnMarkName));
         return new RestoreResult(path, kept, redo, isSaved ? Path.Combine(kept, ListName) : null) { CarryOver = carried };
+    }
+
+    private static async Task<RetirementResult?> RetireAsync(string previous, string ownMark)
+    {
+        if (await DatabaseRetirement.IsFileRetiredAsync(previous, CancellationToken.None) is false)
+            TrySave([], ownMark);
+        return await DatabaseRetirement.RetireFileAsync(previous, CancellationToken.None);
     }
 
     /// <summary>The databases that earlier restores have moved aside, newest first.</summary>
@@ -118,11 +135,11 @@ public static class SqliteRestore
         return unused;
     }
 
-    private static bool TrySave(RedoList redo, string file)
+    private static bool TrySave(IEnumerable<string> lines, string file)
     {
         try
         {
-            File.WriteAllLines(file, redo.Lines(int.MaxValue));
+            File.WriteAllLines(file, lines);
             return true;
         }
         catch (IOException)

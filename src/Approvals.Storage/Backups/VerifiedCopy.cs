@@ -25,6 +25,8 @@ internal static class VerifiedCopy
             copy = new PartialCopy(target);
             copy.Fill(source, observer, cancellationToken);
             Verify(copy, source, observer, cancellationToken);
+            if (copy.RemoveRetirement())
+                observer.Warning($"{source.DataSource} is retired, because it was copied or replaced. It lacks any later changes.");
             if (isBackup)
                 copy.MarkAsBackup();
             return copy;

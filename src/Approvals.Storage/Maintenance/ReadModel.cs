@@ -30,7 +30,10 @@ public static class ReadModel
     public static async Task<ReadModelResult> RunAsync(
         IServiceProvider services, bool isCheck, Action<ReadModelDifference> report, Action<long, string> progress, CancellationToken cancellationToken)
     {
-        if (!(await services.GetRequiredService<ISchema>().CompareAsync(cancellationToken)).IsNone)
+        var schema = await services.GetRequiredService<ISchema>().CompareAsync(cancellationToken);
+        if (!isCheck && schema.Retirement is { } retirement)
+            throw new SchemaException(retirement.Refusal);
+        if (!schema.IsNone)
             throw new SchemaException("The database schema does not match this server version. Run 'db migrate' first, or use the newer server version if the schema is newer.");
         var database = services.GetRequiredService<SqlDatabase>();
         var chains = new ChainReader(database, services.GetRequiredService<IJournalRowReader>());

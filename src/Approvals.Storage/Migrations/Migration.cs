@@ -93,7 +93,7 @@ internal sealed record Migration(int Version, string Name, string Sql)
             dialect.Either("SELECT 1 WHERE to_regclass('schema_migrations') IS NOT NULL", "SELECT 1 FROM sqlite_master WHERE name = 'schema_migrations'"),
             null, row => row.GetInt32(0), cancellationToken);
         var applied = tables.Count == 0 ? [] : await connection.QueryAsync(
-            "SELECT version, name, checksum FROM schema_migrations ORDER BY version",
+            $"SELECT version, name, checksum FROM schema_migrations WHERE version <> {RetirementMark.Version} ORDER BY version",
             null, row => (Version: row.GetInt32(0), Name: row.GetString(1), Checksum: row.GetString(2)), cancellationToken);
         if (FirstFormat.Has(dialect, applied.Select(step => step.Checksum)))
             return new SchemaDifference([FirstFormat.Name, .. known.Select(migration => migration.ToString())], []);
@@ -109,7 +109,11 @@ internal sealed record Migration(int Version, string Name, string Sql)
         if (newer.Count > 0)
             await RefuseIncompatibleAsync(connection, known[^1].Version, cancellationToken);
         var missing = known.ExceptBy(applied.Select(step => step.Version), migration => migration.Version);
-        return new SchemaDifference([.. missing.Select(migration => migration.ToString())], newer) { IsDatabaseNew = applied.Count == 0 };
+        return new SchemaDifference([.. missing.Select(migration => migration.ToString())], newer)
+        {
+            IsDatabaseNew = applied.Count == 0,
+            Retirement = tables.Count == 0 ? null : await RetirementMark.ReadAsync(connection, cancellationToken),
+        };
     }
 
     /// <summary>Reverts the steps after a version, the newest first. That version can then start, and no earlier one.</summary>
@@ -117,7 +121,9 @@ internal sealed record Migration(int Version, string Name, string Sql)
     /// <exception cref="DataLossException">The rollback would lose data, and <paramref name="allowDataLoss"/> is false.</exception>
     public static async Task<IReadOnlyList<string>> RevertAsync(ISchema schema, SqlDatabase database, int version, bool allowDataLoss, CancellationToken cancellationToken)
     {
-        if ((await schema.CompareAsync(cancellationToken)).Missing.Contains(FirstFormat.Name))
+        var difference = await schema.CompareAsync(cancellationToken);
+        RetirementMark.Refuse(difference);
+        if (difference.Missing.Contains(FirstFormat.Name))
             throw new SchemaException("There is nothing to roll back. The database uses the first format, and none of this version's migrations have been applied.");
         await database.ClaimAsync(cancellationToken);
         var known = Of(database.Dialect, "Undo").ToDictionary(step => step.Version);
@@ -159,7 +165,10 @@ internal sealed record Migration(int Version, string Name, string Sql)
     private static async Task RefuseIncompatibleAsync(DbConnection connection, int known, CancellationToken cancellationToken)
     {
         var incompatible = await connection.QueryAsync(
-            "SELECT version, name, compatible_from FROM schema_migrations WHERE compatible_from > @known ORDER BY compatible_from DESC, version LIMIT 1",
+            $"""
+            SELECT version, name, compatible_from FROM schema_migrations
+            WHERE compatible_from > @known AND version <> {RetirementMark.Version} ORDER BY compatible_from DESC, version LIMIT 1
+            """,
             new { known }, row => (Name: NameOf(row.GetInt32(0), row.GetString(1)), Needed: row.GetInt32(2)), cancellationToken);
         if (incompatible is [var (name, needed)])
             throw new SchemaException($"The database has migration {name}, which requires schema version {needed} or later, but this server supports only {known}. Upgrade the server.");

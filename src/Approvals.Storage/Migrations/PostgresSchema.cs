@@ -3,12 +3,30 @@ using Approvals.Storage.Postgres;
 
 namespace Approvals.Storage.Migrations;
 
-internal sealed class PostgresSchema(PostgresDatabase database, DatabaseOptions options) : ISchema
+internal sealed class PostgresSchema(PostgresDatabase database, DatabaseOptions options) : ISchema, IRestoredSchema
 {
     // Any number will do, as long as every version of this program takes the same.
     private const long Lock = 0x4170_7072_6f76_616c;
 
-    public async Task<SchemaDifference> PrepareAsync(CancellationToken cancellationToken, Action<long, string>? progress = null)
+    public Task<SchemaDifference> PrepareAsync(CancellationToken cancellationToken, Action<long, string>? progress = null) =>
+        UpgradeAsync(acceptsRetired: false, progress, cancellationToken);
+
+    public Task PrepareForRestoreAsync(Action<long, string> progress, CancellationToken cancellationToken) =>
+        UpgradeAsync(acceptsRetired: true, progress, cancellationToken);
+
+    public async Task<SchemaDifference> CompareAsync(CancellationToken cancellationToken)
+    {
+        await ServerSettings.CheckAsync(database, options.DurableStorage, cancellationToken);
+        return await database.Unlimited.ReadAsync(connection => Migration.CompareAsync(connection, database.Dialect, cancellationToken), cancellationToken);
+    }
+
+    public Task<IReadOnlyList<string>> RevertAsync(int version, bool allowDataLoss, CancellationToken cancellationToken) =>
+        Migration.RevertAsync(this, database, version, allowDataLoss, cancellationToken);
+
+    public Task<IReadOnlyList<string>> OutdatedIndexesAsync(CancellationToken cancellationToken) => TextOrder.OutdatedIndexesAsync(database, cancellationToken);
+
+    private async Task<SchemaDifference> UpgradeAsync(
+        bool acceptsRetired, Action<long, string>? progress, CancellationToken cancellationToken)
     {
         await ServerSettings.CheckAsync(database, options.DurableStorage, cancellationToken);
         await PostgresSessionCheck.RefuseSharedSessionsAsync(database, cancellationToken);
@@ -18,6 +36,10 @@ internal sealed class PostgresSchema(PostgresDatabase database, DatabaseOptions 
         // Whoever waits for the lock of a table holds up all who come after, votes too. So a migration gives up soon, and the start tries again.
         await connection.ExecuteAsync("SET lock_timeout = '2s'", null, cancellationToken);
         var found = await Migration.CompareAsync(connection, database.Dialect, cancellationToken);
+        if (acceptsRetired)
+            await RetirementMark.AllowWritesAsync(connection, cancellationToken);
+        else
+            RetirementMark.Refuse(found);
         if (!found.Missing.Contains(FirstFormat.Name))
         {
             // Older nodes take the same lock when they start, so none of them can check the schema between this check and the migrations.
@@ -32,15 +54,4 @@ internal sealed class PostgresSchema(PostgresDatabase database, DatabaseOptions 
         await transaction.CommitAsync(cancellationToken);
         return difference;
     }
-
-    public async Task<SchemaDifference> CompareAsync(CancellationToken cancellationToken)
-    {
-        await ServerSettings.CheckAsync(database, options.DurableStorage, cancellationToken);
-        return await database.Unlimited.ReadAsync(connection => Migration.CompareAsync(connection, database.Dialect, cancellationToken), cancellationToken);
-    }
-
-    public Task<IReadOnlyList<string>> RevertAsync(int version, bool allowDataLoss, CancellationToken cancellationToken) =>
-        Migration.RevertAsync(this, database, version, allowDataLoss, cancellationToken);
-
-    public Task<IReadOnlyList<string>> OutdatedIndexesAsync(CancellationToken cancellationToken) => TextOrder.OutdatedIndexesAsync(database, cancellationToken);
 }

@@ -3,12 +3,25 @@ using Approvals.Storage.Sqlite;
 
 namespace Approvals.Storage.Migrations;
 
-internal sealed class SqliteSchema(SqliteDatabase database) : ISchema
+internal sealed class SqliteSchema(SqliteDatabase database) : ISchema, IRestoredSchema
 {
     public async Task<SchemaDifference> PrepareAsync(CancellationToken cancellationToken, Action<long, string>? progress = null)
     {
         await database.ClaimAsync(cancellationToken);
-        return await database.Requests.TransactionAsync(connection => Migration.UpgradeAsync(connection, database, progress, cancellationToken), cancellationToken);
+        return await database.Requests.TransactionAsync(
+            async connection =>
+            {
+                RetirementMark.Refuse(await Migration.CompareAsync(connection, database.Dialect, cancellationToken));
+                return await Migration.UpgradeAsync(connection, database, progress, cancellationToken);
+            },
+            cancellationToken);
+    }
+
+    public async Task PrepareForRestoreAsync(Action<long, string> progress, CancellationToken cancellationToken)
+    {
+        await database.ClaimAsync(cancellationToken);
+        await database.Requests.TransactionAsync(
+            connection => Migration.UpgradeAsync(connection, database, progress, cancellationToken), cancellationToken);
     }
 
     public async Task<SchemaDifference> CompareAsync(CancellationToken cancellationToken) => database.Exists

@@ -18,6 +18,7 @@ internal sealed class UpgradePlan(SqlDatabase database, ISchema schema, IRebuild
     public async Task<IReadOnlyList<UpgradeStep>> ReadAsync(CancellationToken cancellationToken)
     {
         var difference = await schema.CompareAsync(cancellationToken);
+        RetirementMark.Refuse(difference);
         await UnsupportedNodes.RefuseAsync(database, difference, cancellationToken);
         var missing = difference.Missing;
         var known = Migration.Of(database.Dialect, "Migrations");

@@ -15,7 +15,7 @@ internal static class SqliteFiles
     /// <summary>The folder that exists only while a restore replaces the database, or after it was interrupted.</summary>
     public static string RestoreFolderOf(string path) => Resolve(path) + ".restoring";
 
-    /// <summary>This file exists once the database has been copied to PostgreSQL.</summary>
+    /// <summary>Version 0.6.0 retired a database by creating this file, after a copy to PostgreSQL.</summary>
     public static string MoveMarkerOf(string path) => Resolve(path) + ".moved";
 
     public static bool HasLog(string path) => new FileInfo(Resolve(path) + "-wal") is { Exists: true, Length: > 0 };

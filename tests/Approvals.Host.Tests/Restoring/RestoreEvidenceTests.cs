@@ -114,37 +114,6 @@ public sealed class RestoreEvidenceTests
         (await server.RestoreOnceAsync(backup)).ShouldContain("is itself a backup");
     }
 
-    [MatrixTheory(CiCases = 3)]
-    [InlineData("used", 410)]
-    [InlineData("unused", 200)]
-    [InlineData("restored", 410)]
-    public async Task Moved_file_fails_the_check_until_the_operator_says_whether_the_copy_was_used(string answer, int status)
-    {
-        await using var server = new RestoredSite("sqlite");
-        await server.StartAsync();
-        var approved = await ApproveAsync(server);
-        var backup = await server.BackUpAsync();
-        await server.StopAsync();
-        var commands = $"db carry-over --none'; if it was never used, run 'rm \"{server.Database}.moved\"'";
-        (await server.RunAsync("db", "copy", "--to", "postgres:" + await SharedPostgres.CreateDatabaseAsync())).ShouldContain(commands);
-        await server.StartAsync();
-        (await server.Site.CallAsync(Root, HttpMethod.Get, approved + "/gate")).Status.ShouldBe(200);
-        await Eventually.Async(() => server.Site.Host.Log.Any(line => line.Contains("was moved to PostgreSQL", StringComparison.Ordinal)));
-        await server.StopAsync();
-        (await server.TryRunAsync("doctor")).Output.ShouldMatch("(?s)ERROR[^\n]*was moved to PostgreSQL.*carry-over --none");
-
-        if (answer == "used")
-            await server.RunAsync("db", "carry-over", "--none");
-        else if (answer == "unused")
-            File.Delete(server.Database + ".moved");
-        else
-            (await server.RestoreOnceAsync(backup)).ShouldContain("was moved to PostgreSQL");
-
-        (await server.TryRunAsync("doctor")).Output.ShouldContain("no restore is waiting");
-        await server.StartAsync();
-        (await StartAsync(server, approved)).ShouldBe(status);
-    }
-
     [MatrixTheory]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Newest_version_of_each_policy_applies(string provider)

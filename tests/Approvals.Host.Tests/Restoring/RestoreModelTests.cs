@@ -29,6 +29,10 @@ public sealed class RestoreModelTests(ITestOutputHelper output)
     private List<string> continued = [];
 
     private RestoredSite server = null!;
+
+    /// <summary>A node that is still configured for the database that a restore has replaced.</summary>
+    private RestoredSite staleNode = null!;
+
     private Random random = null!;
 
     private string History => string.Join('\n', steps);
@@ -42,7 +46,9 @@ public sealed class RestoreModelTests(ITestOutputHelper output)
         random = new Random(seed);
         steps.Add($"Seed {seed}");
         await using var site = new RestoredSite(provider);
-        server = site;
+        await using var other = new RestoredSite(provider);
+        (server, staleNode) = (site, other);
+        await staleNode.UseEmptyDatabaseAsync();
         await server.StartAsync();
         await WorkAsync();
         await CopyRawAsync();
@@ -175,7 +181,25 @@ public sealed class RestoreModelTests(ITestOutputHelper output)
         continued = isComplete ? backup.Continued : [];
         if (!isComplete)
             ended.Clear();
+        await StartOnReplacedAsync(isBackupFile: server.IsSqlite && stale is { IsBackup: true });
         return isComplete;
+    }
+
+    /// <summary>The restored database can start any earlier approval, so the replaced one must start none.</summary>
+    private async Task StartOnReplacedAsync(bool isBackupFile)
+    {
+        steps.Add("Start on the replaced database");
+        await staleNode.ReplaceDatabaseAsync(server.Replaced);
+        (await staleNode.TryStartAsync()).ShouldBe(isBackupFile, History);
+        if (!isBackupFile)
+        {
+            await staleNode.RunAsync("db", "reactivate", "--successor", "used");
+            await staleNode.StartAsync();
+        }
+
+        foreach (var request in requests)
+            (await staleNode.Site.CallAsync(Root, HttpMethod.Post, request + "/start")).Status.ShouldBeOneOf([404, 408, 409, 410], History);
+        await staleNode.StopAsync();
     }
 
     private async Task StartOnBackupAsync()

@@ -29,6 +29,12 @@ internal sealed class RestoredSite(string provider, params (string Key, string V
     /// <summary>The file name or connection string.</summary>
     public string Database => database;
 
+    /// <summary>The database as <c>db copy</c> expects it.</summary>
+    public string Argument => $"{provider}:{database}";
+
+    /// <summary>The database that the latest call of <see cref="RestoreOnceAsync"/> has replaced.</summary>
+    public string Replaced { get; private set; } = "";
+
     private (string, string)[] All =>
         [("Database:Provider", provider), ("Database:ConnectionString", IsSqlite ? $"Data Source={database}" : database), .. settings];
 
@@ -38,6 +44,25 @@ internal sealed class RestoredSite(string provider, params (string Key, string V
             database = IsSqlite ? PreparedDatabase.OnSqlite(folder).Split('=', 2)[1] : await PreparedDatabase.OnPostgresAsync();
         running = new LocalSite(BrowserTestHost.StartIn("Production", UseLog, All));
     }
+
+    /// <returns>False if the server refuses to start because the database is retired.</returns>
+    public async Task<bool> TryStartAsync()
+    {
+        try
+        {
+            await StartAsync();
+            return true;
+        }
+        catch (InvalidOperationException)
+        {
+            // The program prints its reason and exits, so the test host reports only that it is gone.
+            await StopAsync();
+            (await TryRunAsync("db", "migrate")).Output.ShouldContain("the database is retired");
+            return false;
+        }
+    }
+
+    public async Task UseEmptyDatabaseAsync() => database = IsSqlite ? NewFile() : await SharedPostgres.CreateDatabaseAsync();
 
     public async Task RestartAsync()
     {
@@ -121,10 +146,17 @@ internal sealed class RestoredSite(string provider, params (string Key, string V
     public async Task<string> RestoreOnceAsync(string source)
     {
         if (IsSqlite)
-            return await RunAsync("db", "restore", source);
-        var previous = database;
+        {
+            var earlier = Directory.GetDirectories(Path.GetDirectoryName(database)!);
+            var report = await RunAsync("db", "restore", source);
+            var kept = Directory.GetDirectories(Path.GetDirectoryName(database)!).Except(earlier, StringComparer.Ordinal).Single();
+            Replaced = Path.Combine(kept, Path.GetFileName(database));
+            return report;
+        }
+
+        Replaced = database;
         await ReplaceDatabaseAsync(source);
-        var (code, output) = await TryRunAsync("db", "carry-over", "--from", previous);
+        var (code, output) = await TryRunAsync("db", "carry-over", "--from", Replaced);
         code.ShouldBe(output.Contains("you can correct --from", StringComparison.Ordinal) ? 1 : 0, output);
         return output;
     }

@@ -2,7 +2,7 @@ using System.Globalization;
 using Approvals.Application.Changes;
 using Approvals.Application.Journal;
 using Approvals.Domain;
-using Approvals.Storage.Maintenance;
+using Approvals.Storage.Backups;
 using Approvals.Storage.Tests.Reading;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
@@ -144,6 +144,8 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
         }
 
         await CopyAsync(source, target);
+        (await RefusalAsync()).ShouldContain("the database is retired");
+        await ReactivateSourceAsync();
         (await RefusalAsync()).ShouldContain("The target database is not empty");
     }
 
@@ -163,7 +165,13 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
     {
         await using var origin = from.Compose(timeOfSource);
         await using var destination = to.Compose();
-        return await DatabaseCopy.RunAsync(origin, destination, default);
+        return (await DatabaseCopy.RunAsync(origin, destination, default)).Rows;
+    }
+
+    private async Task ReactivateSourceAsync()
+    {
+        await using var services = source.Compose();
+        await DatabaseRetirement.ReactivateAsync(services, default);
     }
 
     private async Task<string> RefusalAsync() => (await Should.ThrowAsync<SchemaException>(CopyAsync(source, target))).Message;

@@ -135,7 +135,10 @@ public sealed class SqliteBackupTests : IAsyncLifetime
         File.Exists(Backup + "2").ShouldBeFalse();
 
         var result = await RestoreAsync(Backup, carriesOver: false);
-        (await File.ReadAllBytesAsync(Path.Combine(result.PreviousFolder!, "approvals.db"))).ShouldBe(damaged);
+        var kept = await File.ReadAllBytesAsync(Path.Combine(result.PreviousFolder!, "approvals.db"));
+        var pages = kept.Chunk(4096).Zip(damaged.Chunk(4096));
+        kept.Length.ShouldBe(damaged.Length);
+        pages.Count(page => !page.First.SequenceEqual(page.Second)).ShouldBe(1, "only the page with the mark is changed");
         result.Redo!.Unknown.ShouldContain("revoked approvals");
         result.Redo.Tasks.ShouldHaveSingleItem().Instruction.ShouldContain("These requests are lost");
         (await StoredAsync(first)).ShouldBe([first]);
@@ -238,6 +241,30 @@ public sealed class SqliteBackupTests : IAsyncLifetime
         var result = await RestoreAsync(Backup);
         result.Redo!.Tasks.ShouldHaveSingleItem().Items.ShouldHaveSingleItem().ShouldStartWith(second.ToString());
         (await StoredAsync(first, second)).ShouldBe([first]);
+    }
+
+    [Fact]
+    public async Task Restore_that_was_killed_after_it_retired_the_previous_database_is_completed_by_the_next_one()
+    {
+        WriteBackup();
+        await CreateAsync();
+        var folder = file.Path + ".restoring";
+        Directory.Move((await RestoreAsync(Backup)).PreviousFolder!, folder);
+        await File.WriteAllTextAsync(Path.Combine(folder, "retiring"), "");
+
+        var result = await RestoreAsync(Backup);
+
+        result.CarryOver.IsComplete.ShouldBeTrue();
+        (await DatabaseRetirement.IsFileRetiredAsync(Path.Combine(result.PreviousFolder!, "approvals.db"), default)).ShouldBe(true);
+    }
+
+    [Fact]
+    public async Task Restore_reports_a_previous_file_that_cannot_be_marked()
+    {
+        WriteBackup();
+        SqliteFaults.ZeroPage(file.Path, await file.RootPageAsync("schema_migrations"));
+
+        (await RestoreAsync(Backup)).CarryOver.Retirement.ShouldNotBeNull().Failure.ShouldNotBeNull().ShouldContain("malformed");
     }
 
     [Fact]

@@ -13,21 +13,11 @@ internal sealed class RestoreCheck() : ServerCheck("restore", "Lost changes", "r
         "stop the nodes and run 'approvals-server db carry-over --from OLD'; without the previous database, repeat the lost restrictions "
         + "from the server's log and run 'approvals-server db carry-over --none'";
 
-    public static string RemedyForMove(string marker) =>
-        "if the PostgreSQL copy was used, stop the server and run 'approvals-server db carry-over --none'; "
-        + $"if it was never used, run 'rm \"{marker}\"'";
-
     /// <summary>The first run has no delay, so that the log reports a failure at startup.</summary>
     public override CheckSchedule ScheduleFor(ServiceSettings settings) => CheckSchedule.Frequent with { FirstDelay = TimeSpan.Zero };
 
     protected override async Task<CheckResult> InspectAsync(IServiceProvider services, ServiceSettings settings, CancellationToken token)
     {
-        if (settings.Database.MoveMarker is { } marker && File.Exists(marker))
-        {
-            var moved = CheckResult.Failing("the database was moved to PostgreSQL, so approvals that were used or revoked there work here");
-            return moved with { Remedy = RemedyForMove(marker) };
-        }
-
         if (await services.GetRequiredService<IRestores>().FindUnreviewedAsync(token) is not { } at)
             return CheckResult.Ok("no restore is waiting for a carry-over");
         var lost = CheckResult.Failing(string.Create(

@@ -67,9 +67,11 @@ internal static class CarryOverCommand
             yield return "Earlier pending requests show a notice, and are never approved by their timeout.";
             yield return "Any change since the backup may be undone, such as a freeze, a key revocation or an erasure.";
             yield return "Before you let clients in, check every 'Administration log entry' and 'Restriction on request' "
-                + "in the server's log since the backup. See the backup guide.";
+                + "in the server's log since the backup. See the restore guide.";
         }
 
+        foreach (var line in ReactivateCommand.Describe(result.Retirement, "previous"))
+            yield return line;
         foreach (var line in lost?.Lines(isListSaved ? ItemsPerTask : int.MaxValue) ?? [])
             yield return line;
     }

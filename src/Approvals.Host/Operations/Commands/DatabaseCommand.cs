@@ -1,9 +1,8 @@
 using System.CommandLine;
 using Approvals.Application.Audit;
 using Approvals.Application.Journal;
-using Approvals.Host.Health.Checks;
 using Approvals.Storage;
-using Approvals.Storage.Maintenance;
+using Approvals.Storage.Backups;
 
 namespace Approvals.Host.Operations.Commands;
 
@@ -16,7 +15,7 @@ internal static class DatabaseCommand
     public static Command Build(CommandContext context) => new("db", "Migrate, copy, back up, or restore the database.")
     {
         Migrate(context), Copy(context), BackupCommand.Build(context), RestoreCommand.Build(context), CarryOverCommand.Build(context),
-        DiscardKeysCommand.Build(context),
+        ReactivateCommand.Build(context), DiscardKeysCommand.Build(context),
     };
 
     private static Command Migrate(CommandContext context)
@@ -74,8 +73,7 @@ internal static class DatabaseCommand
         var command = new Command("copy", "Copy all data from SQLite to an empty PostgreSQL database, or the reverse, and verify the copy. Stop the server first.") { from, to };
         command.SetAction((parsed, cancellationToken) => context.RunAsync(async () =>
         {
-            var original = OptionsOf(parsed.GetValue(from));
-            await using var source = AuditCommand.Open(original);
+            await using var source = AuditCommand.Open(OptionsOf(parsed.GetValue(from)));
             await using var target = AuditCommand.Open(OptionsOf(parsed.GetValue(to)));
             if (parsed.GetValue(to) is null)
             {
@@ -83,20 +81,15 @@ internal static class DatabaseCommand
                 await guard.CheckAsync(target.GetRequiredService<ISchema>(), cancellationToken);
             }
 
-            var rows = await DatabaseCopy.RunAsync(source, target, cancellationToken);
-            foreach (var (table, count) in rows.Where(table => table.Value > 0))
+            var copy = await DatabaseCopy.RunAsync(source, target, cancellationToken);
+            foreach (var (table, count) in copy.Rows.Where(table => table.Value > 0))
                 await context.Output.WriteLineAsync($"{table} {count} rows");
+            foreach (var line in ReactivateCommand.Describe(copy.Retirement, "source"))
+                await context.Output.WriteLineAsync(line);
             var verified = await target.GetRequiredService<JournalAudit>().VerifyAsync(AuditEvidence.None, context.Progress.Report, cancellationToken);
             context.Progress.Clear();
             var adminFaults = await target.GetRequiredService<AdminLogAudit>().VerifyAsync([], null, cancellationToken);
-            var code = await AuditCommand.ReportAsync(verified, adminFaults, context.Output);
-            if (original.MoveMarker is { } marker)
-            {
-                await context.Output.WriteLineAsync($"Retire {original.SqliteFile}, because it will not get later changes.");
-                await context.Output.WriteLineAsync($"To return to it, configure it again. Then, {RestoreCheck.RemedyForMove(marker)}.");
-            }
-
-            return code;
+            return await AuditCommand.ReportAsync(verified, adminFaults, context.Output);
         }));
         return command;
 

@@ -51,6 +51,8 @@ internal static class DoctorHealthChecks
         try
         {
             var schema = await services.GetRequiredService<ISchema>().CompareAsync(limit.Token).WaitAsync(limit.Token);
+            if (schema.Retirement is not null)
+                return "the database is retired";
             return schema.Missing.Count > 0 ? "migrations are pending" : null;
         }
         catch (Exception) when (!cancellationToken.IsCancellationRequested)

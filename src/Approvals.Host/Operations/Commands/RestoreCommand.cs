@@ -54,7 +54,7 @@ internal static class RestoreCommand
         if (result.PreviousFolder is { } folder)
         {
             yield return $"The previous database is in {folder}. Delete that folder when you no longer need it.";
-            yield return "To undo this restore or choose another backup, move those database files back before the server starts.";
+            yield return "To undo this restore or choose another backup, move those database files back, and reactivate them.";
         }
 
         foreach (var line in CarryOverCommand.Describe(result.CarryOver, result.Redo, isListSaved: result.RedoFile is not null))

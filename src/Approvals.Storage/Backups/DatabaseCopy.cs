@@ -1,16 +1,17 @@
 using System.Data.Common;
 using System.Text.Json;
 using Approvals.Application.Journal;
-using Approvals.Storage.Sqlite;
+using Approvals.Storage.Maintenance;
+using Approvals.Storage.Migrations;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 
-namespace Approvals.Storage.Maintenance;
+namespace Approvals.Storage.Backups;
 
 /// <summary>
-/// Copies everything from SQLite to PostgreSQL or back, in one transaction: an interrupted copy leaves an empty database. Every table that both have
-/// is copied, with the columns that both have. Positions in the journal stay, because the signed roots name them.
+/// Copies everything from SQLite to PostgreSQL or back, in one transaction, and retires the source. Every table that both have is
+/// copied, with the columns that both have. Positions in the journal stay, because the signed roots name them.
 /// </summary>
 public static class DatabaseCopy
 {
@@ -20,16 +21,26 @@ public static class DatabaseCopy
 
     /// <param name="source">The storage services of the database to copy.</param>
     /// <param name="target">The storage services of an empty database of the other kind.</param>
-    /// <returns>The number of rows of each table.</returns>
-    /// <exception cref="SchemaException">The service runs on one of the databases, the source has another schema, or the target is not empty.</exception>
-    public static async Task<IReadOnlyDictionary<string, long>> RunAsync(IServiceProvider source, IServiceProvider target, CancellationToken cancellationToken)
+    /// <exception cref="SchemaException">A database is in use or retired, has another schema, or the target is not empty.</exception>
+    public static async Task<CopyResult> RunAsync(IServiceProvider source, IServiceProvider target, CancellationToken cancellationToken)
     {
         var (read, write) = (source.GetRequiredService<SqlDatabase>(), target.GetRequiredService<SqlDatabase>());
         if (read.Dialect == write.Dialect)
-            throw new SchemaException("This command copies only between SQLite and PostgreSQL. Use pg_dump to copy PostgreSQL to PostgreSQL, or 'VACUUM INTO' to copy SQLite to SQLite.");
+        {
+            throw new SchemaException(
+                "This command copies only between SQLite and PostgreSQL. "
+                + "Use pg_dump to copy PostgreSQL to PostgreSQL, or 'VACUUM INTO' to copy SQLite to SQLite.");
+        }
+
         var sourceSchema = await source.GetRequiredService<ISchema>().CompareAsync(cancellationToken);
+        RetirementMark.Refuse(sourceSchema);
         if (sourceSchema.Missing.Count > 0)
-            throw new SchemaException("The source database schema is not up to date. Check that you specified the right database, and run 'db migrate' on it first.");
+        {
+            throw new SchemaException(
+                "The source database schema is not up to date. "
+                + "Check that you specified the right database, and run 'db migrate' on it first.");
+        }
+
         await read.ClaimAsync(cancellationToken);
         var targetSchema = await target.GetRequiredService<ISchema>().PrepareAsync(cancellationToken);
         // Because this program does not know what a newer one stores, the copy could be incomplete.
@@ -38,28 +49,39 @@ public static class DatabaseCopy
         await write.ClaimAsync(cancellationToken);
         var tables = await TablesAsync(read, write, cancellationToken);
         var filled = await write.Unlimited.QueryAsync(
-            string.Join(" UNION ALL ", tables.Select(table => $"SELECT '{table.Name}' WHERE EXISTS (SELECT 1 FROM {table.Name})")), null, row => row.GetString(0), cancellationToken);
+            string.Join(" UNION ALL ", tables.Select(table => $"SELECT '{table.Name}' WHERE EXISTS (SELECT 1 FROM {table.Name})")),
+            null, row => row.GetString(0), cancellationToken);
         if (filled.Count > 0)
             throw new SchemaException($"The target database is not empty: table {filled[0]} contains rows. Use an empty database.");
-        var rows = await read.Unlimited.TransactionAsync(
-            async reader =>
-            {
-                if (reader is NpgsqlConnection)
-                    await reader.ExecuteAsync("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY", null, cancellationToken);
-                return await write.Unlimited.TransactionAsync(
-                    async writer =>
-                    {
-                        var copied = await CopyAsync(reader, writer, write.Dialect, tables, cancellationToken);
-                        // What a node decided meanwhile would be missing in the copy.
-                        await (read.Dialect == SqlDialect.Postgres ? read : write).ClaimAsync(cancellationToken);
-                        return copied;
-                    },
-                    cancellationToken);
-            },
-            cancellationToken);
-        if (read is SqliteDatabase moved)
-            await File.WriteAllTextAsync(SqliteFiles.MoveMarkerOf(moved.FilePath), "Copied to PostgreSQL.\n", cancellationToken);
-        return rows;
+        return await MoveAsync(read, write, tables, cancellationToken);
+    }
+
+    /// <summary>Retires the source first, so that a kill never leaves two usable databases.</summary>
+    private static async Task<CopyResult> MoveAsync(
+        SqlDatabase read, SqlDatabase write, IReadOnlyList<Table> tables, CancellationToken cancellationToken)
+    {
+        var retirement = await DatabaseRetirement.RetireAsync(read, cancellationToken);
+        var mayBeCommitted = false;
+        try
+        {
+            var rows = await read.SnapshotAsync(
+                reader => write.Unlimited.TransactionAsync(writer => FillAsync(reader, writer), cancellationToken), cancellationToken);
+            return new CopyResult(rows, retirement);
+        }
+        catch (Exception) when (!mayBeCommitted && retirement is { Failure: null })
+        {
+            await DatabaseRetirement.ReactivateAsync(read, CancellationToken.None);
+            throw;
+        }
+
+        async Task<IReadOnlyDictionary<string, long>> FillAsync(DbConnection reader, DbConnection writer)
+        {
+            var copied = await CopyAsync(reader, writer, write.Dialect, tables, cancellationToken);
+            // What a node decided meanwhile would be missing in the copy.
+            await (read.Dialect == SqlDialect.Postgres ? read : write).ClaimAsync(cancellationToken);
+            mayBeCommitted = true;
+            return copied;
+        }
     }
 
     private static async Task<IReadOnlyDictionary<string, long>> CopyAsync(
@@ -69,7 +91,8 @@ public static class DatabaseCopy
         foreach (var table in tables)
         {
             var source = reader.StreamAsync(
-                $"SELECT {table.ColumnList} FROM {table.Name}", null, row => Enumerable.Range(0, row.FieldCount).Select(row.GetValue).ToArray(), cancellationToken);
+                $"SELECT {table.ColumnList} FROM {table.Name}",
+                null, row => Enumerable.Range(0, row.FieldCount).Select(row.GetValue).ToArray(), cancellationToken);
             rows[table.Name] = writer is NpgsqlConnection postgres
                 ? await ImportAsync(postgres, table, source, cancellationToken)
                 : await InsertAsync((SqliteConnection)writer, table, source, cancellationToken);
@@ -77,11 +100,18 @@ public static class DatabaseCopy
 
         await writer.ExecuteAsync(
             dialect.Either(
-                "SELECT setval(pg_get_serial_sequence('approval_audit_log', 'position'), greatest(max(position), 1), max(position) IS NOT NULL) FROM approval_audit_log",
-                "INSERT INTO approval_tags (name, value, approval_id) SELECT tag.key, tag.value, r.id FROM approval_requests r, json_each(r.tags) tag"),
+                """
+                SELECT setval(pg_get_serial_sequence('approval_audit_log', 'position'), greatest(max(position), 1),
+                  max(position) IS NOT NULL)
+                FROM approval_audit_log
+                """,
+                """
+                INSERT INTO approval_tags (name, value, approval_id)
+                SELECT tag.key, tag.value, r.id FROM approval_requests r, json_each(r.tags) tag
+                """),
             null, cancellationToken);
-        // All approvals but the erased ones have words, which the renewal of the index makes. PostgreSQL analyzes the tables before, because its planner knows
-        // nothing of the new rows yet, and would read whole tables for that, and for the first lists of the service.
+        // The search index is rebuilt for all approvals that are not erased. PostgreSQL analyzes the tables first, because its planner
+        // would otherwise read whole tables, both here and for the server's first lists.
         await writer.ExecuteAsync(
             $"""
             INSERT INTO approval_search (approval_id, {dialect.Either("words", "word")}) SELECT r.id, '' FROM approval_requests r
@@ -94,9 +124,11 @@ public static class DatabaseCopy
         return rows;
     }
 
-    private static async Task<long> ImportAsync(NpgsqlConnection connection, Table table, IAsyncEnumerable<object[]> rows, CancellationToken cancellationToken)
+    private static async Task<long> ImportAsync(
+        NpgsqlConnection connection, Table table, IAsyncEnumerable<object[]> rows, CancellationToken cancellationToken)
     {
-        await using var import = await connection.BeginBinaryImportAsync($"COPY {table.Name} ({table.ColumnList}) FROM STDIN (FORMAT BINARY)", cancellationToken);
+        await using var import = await connection.BeginBinaryImportAsync(
+            $"COPY {table.Name} ({table.ColumnList}) FROM STDIN (FORMAT BINARY)", cancellationToken);
         await foreach (var values in rows)
         {
             await import.StartRowAsync(cancellationToken);
@@ -107,11 +139,13 @@ public static class DatabaseCopy
         return (long)await import.CompleteAsync(cancellationToken);
     }
 
-    private static async Task<long> InsertAsync(SqliteConnection connection, Table table, IAsyncEnumerable<object[]> rows, CancellationToken cancellationToken)
+    private static async Task<long> InsertAsync(
+        SqliteConnection connection, Table table, IAsyncEnumerable<object[]> rows, CancellationToken cancellationToken)
     {
         await using var insert = connection.CreateCommand();
 #pragma warning disable CA2100 // The names are those of our own tables.
-        insert.CommandText = $"INSERT INTO {table.Name} ({table.ColumnList}) VALUES ({string.Join(", ", table.Columns.Select((_, i) => $"${i}"))})";
+        var parameters = string.Join(", ", table.Columns.Select((_, i) => $"${i}"));
+        insert.CommandText = $"INSERT INTO {table.Name} ({table.ColumnList}) VALUES ({parameters})";
 #pragma warning restore CA2100
         for (var i = 0; i < table.Columns.Count; i++)
             insert.Parameters.Add(new SqliteParameter { ParameterName = $"${i}" });
