@@ -34,7 +34,7 @@ internal static class ApprovalView
         ("Revoked by", Format.Text(approval.Revoked is { } revoked ? $"{revoked.By}, {Format.Time(revoked.At)}{Suffix(revoked.Reason)}" : null)),
         ("Pre-approved by", approval.Decision?.Allowance is { } earlier ? new Text(new Uri(page, earlier.ToString()).ToString()) : null),
         ("Replaced by", LinkTo(approval.Decision?.SupersededBy ?? approval.SupersededBy, page)),
-        ("Run in progress", LinkTo(approval.Running, page)),
+        ("Run in progress", Format.Text(approval.Running?.ToString())),
         ("Requester", Format.Text(approval.Requester)),
         ("Verified by", Format.Text(approval.Workload?.Issuer)),
         ("Verified claims", Lines(approval.Workload is { } workload ? WorkloadText.Claims(workload) : [])),

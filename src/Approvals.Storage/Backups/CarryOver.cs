@@ -148,7 +148,13 @@ public sealed class CarryOver(Func<DatabaseOptions, IServiceProvider> openStorag
         if (doubt is not null)
             await restrictions.ApplyFilesAsync(earlierFiles, cancellationToken);
         var lost = await ListLostAsync(previous, restored, requests, cancellationToken);
-        return new CarryOverResult(restrictions.Carried, previous.Unreadable, lost) { Doubt = doubt, Retirement = retirement };
+        var runs = await LostRuns.FindAsync(restored, cancellationToken);
+        return new CarryOverResult(restrictions.Carried, previous.Unreadable, lost.WithLostRuns(runs))
+        {
+            Doubt = doubt,
+            Retirement = retirement,
+            LostRuns = runs,
+        };
     }
 
     private static async Task<RedoList> ListLostAsync(

@@ -14,6 +14,9 @@ public sealed record CarryOverResult(IReadOnlyDictionary<string, int> Carried, I
     /// <summary>Null if no previous database was named, or if it is a backup file.</summary>
     public RetirementResult? Retirement { get; init; }
 
+    /// <summary>The requests that the backup lacks, and whose runs still hold a concurrency group.</summary>
+    public IReadOnlyList<Guid> LostRuns { get; init; } = [];
+
     public bool WasRead => Lost is not null && Unreadable.Count == 0;
 
     public bool IsComplete => WasRead && Doubt is null;

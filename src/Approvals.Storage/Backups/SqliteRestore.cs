@@ -87,7 +87,7 @@ public static class SqliteRestore
         copy.Publish();
         var redo = carried.IsComplete
             ? carried.Lost!
-            : LostChanges.Find(previous, path, observer.StartStep("comparing with the previous database"));
+            : LostChanges.Find(previous, path, observer.StartStep("comparing with the previous database")).WithLostRuns(carried.LostRuns);
         var isSaved = TrySave(redo.Lines(int.MaxValue), Path.Combine(folder, ListName));
         // No server starts on the restored file until the folder is renamed.
         carried = carried with { Retirement = await RetireAsync(previous, ownMark) };

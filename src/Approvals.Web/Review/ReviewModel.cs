@@ -59,6 +59,9 @@ public sealed record ReviewModel
     /// <summary>The approval whose allowance covered this revoked request, if the allowance is active and the caller can end it.</summary>
     public Guid? AllowanceToEnd { get; init; }
 
+    /// <summary>True if the caller can open the request that this approval waits for, or that has superseded it.</summary>
+    public bool CanOpenOtherRun { get; init; }
+
     /// <summary>Set for a request of two-person administration.</summary>
     public ProposalModel? Proposal { get; init; }
 

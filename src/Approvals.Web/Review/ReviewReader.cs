@@ -48,11 +48,12 @@ internal sealed class ReviewReader(
         var warned = await Part.TryAsync(stranded.WithWarningAsync(approval, actions, context.RequestAborted));
         var notes = context.RequestServices.GetRequiredService<KeyCreatorNotes>();
         var note = actions.Approve.IsOpen ? await Part.TryAsync(notes.FindAsync(approval, context.Person(), context.RequestAborted)) : null;
+        var view = clock.ViewOf(approval);
         return new ReviewModel
         {
             KeyNote = note?.Value,
             Approval = approval,
-            View = clock.ViewOf(approval),
+            View = view,
             Summary = clock.SummaryOf(approval),
             Caller = context.Person(),
             Actions = warned.Value ?? actions,
@@ -66,6 +67,7 @@ internal sealed class ReviewReader(
             Deliveries = await deliveryRecords,
             IsAllowanceOver = await Part.TryAsync(allowances.IsInForceAsync(approval, context.RequestAborted)) is { IsThere: true, Value: false },
             AllowanceToEnd = (await Part.TryAsync(AllowanceToEndAsync(approval, context))).Value,
+            CanOpenOtherRun = await CanOpenOtherRunAsync(view, context),
             Proposal = approval.Request.Administration is null ? null : await ProposalOfAsync(approval, context),
             IsReviewView = Page.IsFragmentOfReviewView(context),
             CanRequestAgain = (await RepeatableRequests.FindAsync(policies, context.Person(), [approval])).Count > 0,
@@ -106,6 +108,14 @@ internal sealed class ReviewReader(
             return null;
         var read = await Part.TryAsync(changes.ReadAsync(approval, context.RequestAborted));
         return read.Value ?? new ShippedChanges(approval, lastRun: null, earlier: []);
+    }
+
+    /// <summary>A restore keeps a group's starts, even if the backup lacks their requests.</summary>
+    private async Task<bool> CanOpenOtherRunAsync(ApprovalView view, HttpContext context)
+    {
+        if (view.Status != ApprovalStatus.Approved || (view.SupersededBy ?? view.Running) is not { } other)
+            return false;
+        return (await Part.TryAsync(approvals.FindAsync(other, context.Person(), context.RequestAborted))).Value is not null;
     }
 
     private async Task<ProposalModel?> ProposalOfAsync(Approval approval, HttpContext context)
