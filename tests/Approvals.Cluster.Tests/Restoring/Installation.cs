@@ -39,6 +39,8 @@ internal sealed class Installation : IAsyncDisposable
 
     public void UseDatabase(string name) => settings["Database__ConnectionString"] = Postgres.ConnectionString(name);
 
+    public void UseFile(string path) => settings["Database__ConnectionString"] = path;
+
     /// <param name="assembly">Null for the current version.</param>
     /// <param name="isRestarted">True to start the node again if it ends itself, as systemd does.</param>
     public async Task StartAsync(string? assembly = null, bool isRestarted = false)

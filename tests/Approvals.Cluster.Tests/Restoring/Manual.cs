@@ -5,9 +5,13 @@ namespace Approvals.Cluster.Tests.Restoring;
 /// <summary>Reads the procedures of the operator's manual.</summary>
 internal static partial class Manual
 {
-    /// <summary>The code blocks under a heading, in order, up to the next heading.</summary>
+    /// <summary>The code blocks under a heading, in order, up to the next heading. Blocks of output are left out.</summary>
     public static List<string> BlocksOf(string page, string heading) =>
-        [.. Block().Matches(SectionOf(page, heading)).Select(block => block.Groups["text"].Value)];
+    [
+        .. Block().Matches(SectionOf(page, heading))
+            .Where(block => block.Groups["language"].Value != "text")
+            .Select(block => block.Groups["text"].Value),
+    ];
 
     /// <summary>The code blocks of a procedure, whose first step must stop the nodes.</summary>
     public static List<string> StepsOf(string page, string heading)
@@ -25,6 +29,7 @@ internal static partial class Manual
         return sections.Single(section => section.TrimStart('#', ' ').StartsWith(heading + "\n", StringComparison.Ordinal));
     }
 
-    [GeneratedRegex("```[a-z]+\n(?<text>.*?) *```", RegexOptions.Singleline | RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    [GeneratedRegex(
+        "```(?<language>[a-z]+)\n(?<text>.*?) *```", RegexOptions.Singleline | RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Block();
 }

@@ -10,6 +10,7 @@ namespace Approvals.Cluster.Tests.Restoring;
 public sealed class RestoreProcedureTests
 {
     private const string Backup = "backup.md";
+    private const string Restore = "restore.md";
 
     private static readonly Person Ci = Person.Of("ci", "requester");
 
@@ -32,6 +33,30 @@ public sealed class RestoreProcedureTests
 
         await restrictions.ShouldHoldAsync(site.Node, isComplete: hasPrevious);
         await ShouldReportAsync(site, "ok");
+    }
+
+    [Fact]
+    public async Task Nightly_backup_copies_the_configured_database()
+    {
+        await using var site = await Installation.CreateAsync("sqlite");
+        site.UseFile("custom/gate.db");
+        await site.StartAsync();
+        var restrictions = await LostRestrictions.PrepareAsync(site.Node);
+        var commands = Manual.BlocksOf(Backup, "Back up every night")[0].Split('\n')
+            .Where(line => line.StartsWith("ExecStart", StringComparison.Ordinal))
+            .Select(line => line.Split('=', 2)[1].Replace("/bin/sh -c '/opt/approvals/", "", StringComparison.Ordinal).TrimEnd('\''));
+        var script = string.Join('\n', commands)
+            .Replace("$$", "$", StringComparison.Ordinal)
+            .Replace("%%", "%", StringComparison.Ordinal)
+            .Replace("/var/backups/approvals", "nightly", StringComparison.Ordinal);
+
+        await site.RunAsync($"mkdir nightly\n{script}\nmv nightly/approvals-*.db approvals-backup.db");
+
+        await restrictions.RestrictAsync(site.Node);
+        await site.StopAsync();
+        await RestoreAsync(site, "sqlite", hasPrevious: true);
+        await site.StartAsync();
+        await restrictions.ShouldHoldAsync(site.Node, isComplete: true);
     }
 
     [Theory]
@@ -73,7 +98,7 @@ public sealed class RestoreProcedureTests
         if (!wasRunning)
             await BackUpAsync(site, "postgres");
 
-        await site.RunAsync(Manual.StepsOf(Backup, "Restore PostgreSQL from a backup")[0]);
+        await site.RunAsync(Manual.StepsOf(Restore, "Restore PostgreSQL from a backup")[0]);
         site.UseDatabase("approvals_restored");
         await site.StartAsync();
 
@@ -95,7 +120,7 @@ public sealed class RestoreProcedureTests
         await site.RunAsync("createdb copy && pg_restore --dbname=copy approvals.dump");
         await restrictions.RestrictAsync(site.Node);
         await site.StopAsync();
-        var script = string.Concat(Manual.StepsOf(Backup, "Restore PostgreSQL from a backup"))
+        var script = string.Concat(Manual.StepsOf(Restore, "Restore PostgreSQL from a backup"))
             .Replace("Database=approvals\" &&", $"Database={previous}\" &&", StringComparison.Ordinal);
 
         (await Should.ThrowAsync<InvalidOperationException>(() => site.RunAsync(script))).Message.ShouldContain(error);
@@ -151,7 +176,7 @@ public sealed class RestoreProcedureTests
             await site.RunAsync("rm -r data && mv snapshot data");
         else
             site.UseDatabase("snapshot");
-        await site.RunAsync(Manual.StepsOf(Backup, "Restore a snapshot").Single());
+        await site.RunAsync(Manual.StepsOf(Restore, "Restore a snapshot").Single());
         await site.StartAsync();
 
         await restrictions.ShouldHoldAsync(site.Node, isComplete: false);
@@ -234,11 +259,11 @@ public sealed class RestoreProcedureTests
     {
         if (provider == "sqlite")
         {
-            await site.RunAsync((hasPrevious ? "" : "rm data/*\n") + Manual.StepsOf(Backup, "Restore SQLite from a backup").Single());
+            await site.RunAsync((hasPrevious ? "" : "rm data/*\n") + Manual.StepsOf(Restore, "Restore SQLite from a backup").Single());
             return;
         }
 
-        var script = string.Concat(Manual.StepsOf(Backup, "Restore PostgreSQL from a backup"));
+        var script = string.Concat(Manual.StepsOf(Restore, "Restore PostgreSQL from a backup"));
         await site.RunAsync(hasPrevious ? script : "dropdb approvals\n" + WithoutPrevious(script));
         site.UseDatabase("approvals_restored");
     }
@@ -257,7 +282,7 @@ public sealed class RestoreProcedureTests
         await connection.OpenAsync();
         await using var query = new NpgsqlCommand("SELECT clock_timestamp()::text", connection);
         var now = (string)(await query.ExecuteScalarAsync())!;
-        return Manual.StepsOf(Backup, "Recover to a point in time")
+        return Manual.StepsOf(Restore, "Recover to a point in time")
             .ConvertAll(step => step.Replace("2026-01-31 09:30:00+00", now, StringComparison.Ordinal));
     }
 

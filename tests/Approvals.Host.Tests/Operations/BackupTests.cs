@@ -9,12 +9,15 @@ using Npgsql;
 
 namespace Approvals.Host.Tests.Operations;
 
-/// <summary>Runs the database commands of docs/operate/backup.md and docs/operate/upgrade.md under load, and checks that every acknowledged write survives.</summary>
+/// <summary>Runs the database commands of the manual under load, and checks that every acknowledged write survives.</summary>
 [Trait("Tier", "System")]
 public sealed partial class BackupTests : IDisposable
 {
+    private static readonly string[] Pages = ["backup.md", "restore.md", "upgrade.md"];
+
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-backup-").FullName;
-    private readonly ILookup<string, string> blocks = Block().Matches(File.ReadAllText(Path.Combine(Root(), "docs/operate/backup.md")) + File.ReadAllText(Path.Combine(Root(), "docs/operate/upgrade.md")))
+    private readonly ILookup<string, string> blocks = Pages
+        .SelectMany(page => Block().Matches(File.ReadAllText(Path.Combine(Root(), "docs/operate", page))))
         .ToLookup(block => block.Groups["language"].Value, block => block.Groups["text"].Value);
 
     public void Dispose() => Directory.Delete(directory, recursive: true);
@@ -79,6 +82,7 @@ public sealed partial class BackupTests : IDisposable
             Command("db copy").Replace("approvals_moved", moved, StringComparison.Ordinal),
             EnvironmentOf(server))).ShouldContain(" 0 faults");
         await ShouldHaveAsync(Postgres(server, moved), acknowledged);
+        await ShellAsync(Command("--successor unused"));
 
         // The administration log has the entries of the restore, which a rollback this far removes.
         var rollback = Command("--to 47").Replace("--to 47", "--to 28 --allow-data-loss", StringComparison.Ordinal);
@@ -97,7 +101,8 @@ public sealed partial class BackupTests : IDisposable
         string Placed(string command) => command.Replace("/backup/", backup + "/", StringComparison.Ordinal);
         // PostgreSQL does not run as root, so that its user needs the directory.
         await ShellAsync("chmod -R a+rwx .");
-        var settings = Placed(blocks["ini"].Single()).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        var archiving = blocks["ini"].Single(block => block.Contains("archive_mode", StringComparison.Ordinal));
+        var settings = Placed(archiving).Split('\n', StringSplitOptions.RemoveEmptyEntries);
         await using var server = await PostgresServer.StartNewAsync(settings);
         var original = new DatabaseOptions { Provider = DatabaseOptions.Postgres, ConnectionString = await server.CreateDatabaseAsync() };
         var port = Ports.Free();

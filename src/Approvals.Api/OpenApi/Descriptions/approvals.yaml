@@ -79,7 +79,7 @@ ApprovalView:
       approved, or if none of these applies.
     revoked: The details of the approval's revocation. Absent unless the approval was revoked.
     restoredAt: >-
-      The time of the [incomplete restore](../operate/backup.md#incomplete-restores) that invalidated this approval. Absent if there was
+      The time of the [incomplete restore](../operate/restore.md#incomplete-restores) that invalidated this approval. Absent if there was
       none.
     concurrency: >-
       The value that places the request in a [concurrency group](../integrate/integrations.md#deploy-in-order), such as `shop-production`.

@@ -16,7 +16,7 @@ internal sealed class DatabaseIntegrityCheck() : ServerCheck("database-integrity
 
     public override bool NeedsSchema => false;
 
-    protected override string Remedy => "check the disk, then restore the latest backup; see /docs/guide/backup";
+    protected override string Remedy => "check the disk, then restore the latest backup; see /docs/guide/restore";
 
     public override CheckSchedule ScheduleFor(ServiceSettings settings) => IsSqlite(settings) ? WholeFile : CheckSchedule.Occasional;
 
