@@ -8,10 +8,12 @@ public sealed class RetiredDatabaseTests
 {
     private const string BothCommands = "db reactivate --successor unused.*db reactivate --successor used";
 
+    /// <summary>An incomplete restore exits with 1, but also retires the previous database.</summary>
     private const string RestorePostgres = """
         createdb restored && pg_dump approvals | psql -q restored
         Database__ConnectionString="Host=$PGHOST;Port=$PGPORT;Username=$PGUSER;Database=restored" \
-          approvals-server db carry-over --from "Host=$PGHOST;Port=$PGPORT;Username=$PGUSER;Database=approvals"
+          approvals-server db carry-over --from "Host=$PGHOST;Port=$PGPORT;Username=$PGUSER;Database=approvals" |
+          grep 'The previous database is retired'
         """;
 
     private const string RestoreSqliteAndMoveBack = """

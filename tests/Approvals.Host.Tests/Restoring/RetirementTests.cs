@@ -30,7 +30,7 @@ public sealed class RetirementTests
 
         await successor.StartAsync();
         (await server.TryStartAsync()).ShouldBeFalse();
-        (await server.TryRunAsync("doctor")).Output.ShouldMatch($"ERROR[^\n]*the database is retired{BothCommands}");
+        (await server.TryRunAsync("doctor")).Output.ShouldMatch($"ERROR[^\n]*the database is retired.*{BothCommands}");
         await server.RunAsync("db", "reactivate", "--successor", answer);
         (await server.TryRunAsync("doctor")).Output.ShouldContain("no restore is waiting");
         await server.StartAsync();
