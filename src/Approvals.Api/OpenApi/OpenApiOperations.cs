@@ -40,24 +40,29 @@ internal static class OpenApiOperations
 
     private static readonly ResponseHeader RetryConflictAfter = new("409", "Retry-After", "In seconds, if temporary.");
 
+    private static readonly HeaderParameter IdempotencyKey =
+        new("Idempotency-Key", "1 to 255 visible ASCII characters. Retries with the same key take effect once.");
+
+    private static readonly HeaderParameter IfMatch = new("If-Match", "The expected version, in quotes.");
+
     public static Task Describe(OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken cancellationToken)
     {
         var metadata = context.Description.ActionDescriptor.EndpointMetadata;
         var route = "/" + context.Description.RelativePath;
         var method = context.Description.HttpMethod;
         operation.Parameters ??= [];
-        if (route.Contains("{id}", StringComparison.Ordinal))
-            operation.Parameters.Add(Parameter("id", ParameterLocation.Path, DescriptionOfId(route), QueryValues.Id));
         if (route.Contains("/policies/{name}", StringComparison.Ordinal))
             operation.Parameters.Add(Parameter("name", ParameterLocation.Path, "The name of the policy: 1 to 100 lowercase letters, digits, periods, underscores, or hyphens."));
         if (route.Contains("/agents/{name}", StringComparison.Ordinal))
             operation.Parameters.Add(Parameter("name", ParameterLocation.Path, "The name of the agent's API key, with or without the service: prefix."));
         foreach (var bound in operation.Parameters)
             bound.Description ??= DescriptionOfName(route, bound.Name);
+        if (route.Contains("{id}", StringComparison.Ordinal))
+            operation.Parameters.Add(IdOf(route, context.Document!));
         foreach (var query in metadata.OfType<QueryParameter>())
             operation.Parameters.Add(Parameter(query.Name, ParameterLocation.Query, query.Description, QueryValues.Of(query)));
         foreach (var header in HeadersOf(route, method).Concat(metadata.OfType<HeaderParameter>()))
-            operation.Parameters.Add(Parameter(header.Name, ParameterLocation.Header, header.Description));
+            operation.Parameters.Add(SharedIfCommon(header, context.Document!));
         if (Examples.Of(operation.OperationId) is { } example && operation.RequestBody?.Content is { } contents && contents.TryGetValue("application/json", out var body))
             body.Example = JsonNode.Parse(example);
         operation.Responses ??= [];
@@ -159,10 +164,30 @@ internal static class OpenApiOperations
             yield return new ResponseHeader(Text(approval.StatusCode), "ETag", ResponseHeader.Version);
     }
 
+    private static IOpenApiParameter SharedIfCommon(HeaderParameter header, OpenApiDocument document)
+    {
+        var parameter = Parameter(header.Name, ParameterLocation.Header, header.Description);
+        return header == IdempotencyKey || header == IfMatch ? Share(header.Name, parameter, document) : parameter;
+    }
+
+    private static IOpenApiParameter IdOf(string route, OpenApiDocument document)
+    {
+        var parameter = Parameter("id", ParameterLocation.Path, DescriptionOfId(route), QueryValues.Id);
+        return route.StartsWith("/api/approvals/", StringComparison.Ordinal) ? Share("approvalId", parameter, document) : parameter;
+    }
+
+    /// <summary>Defines a parameter once for all the operations that have it.</summary>
+    private static OpenApiParameterReference Share(string name, OpenApiParameter parameter, OpenApiDocument document)
+    {
+        document.AddComponent<IOpenApiParameter>(name, parameter);
+        return new OpenApiParameterReference(name, document);
+    }
+
     private static string DescriptionOfId(string route) => route.Split('/')[2] switch
     {
         "approvals" => "The ID of the approval.",
         "freezes" => "The ID of the freeze.",
+        "freeze-schedules" => "The ID of the freeze schedule.",
         "keys" => "The ID of the API key.",
         "notifications" => "The ID of the notification.",
         _ => "The ID of the delivery.",
@@ -178,9 +203,9 @@ internal static class OpenApiOperations
             yield break;
         }
 
-        yield return new HeaderParameter("Idempotency-Key", "1 to 255 visible ASCII characters. Retries with the same key take effect once.");
+        yield return IdempotencyKey;
         if (route.StartsWith("/api/approvals/{id}", StringComparison.Ordinal))
-            yield return new HeaderParameter("If-Match", "The expected version, in quotes.");
+            yield return IfMatch;
     }
 
     private static IEnumerable<ErrorKind> KindsOf(string route, string? method)

@@ -12,7 +12,7 @@ internal sealed record Route(string Method, string Path, IReadOnlyList<string> Q
         .. description.GetProperty("paths").EnumerateObject()
             // The drain operation is excluded, because it would stop the node.
             .Where(path => !path.Name.EndsWith("/drain", StringComparison.Ordinal))
-            .SelectMany(path => path.Value.EnumerateObject().Select(call => Of(path.Name, call))),
+            .SelectMany(path => path.Value.EnumerateObject().Select(call => Of(path.Name, call, description))),
         .. OfPages(),
         new Route("GET", "/docs", [], [], null), new Route("GET", "/openapi/v1.json", [], [], null), new Route("GET", "/metrics", [], [], null),
         new Route("GET", "/api/stream", ["since"], [], null), new Route("GET", "/r/{id}", [], [], null), new Route("GET", "/embed/cards/{id}", [], [], null),
@@ -43,9 +43,9 @@ internal sealed record Route(string Method, string Path, IReadOnlyList<string> Q
     private static string ToolCall(string tool, string arguments) =>
         $$$"""{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"{{{tool}}}","arguments":{{{arguments}}}}}""";
 
-    private static Route Of(string path, JsonProperty call)
+    private static Route Of(string path, JsonProperty call, JsonElement description)
     {
-        var parameters = call.Value.TryGetProperty("parameters", out var listed) ? listed.EnumerateArray().ToList() : [];
+        var parameters = Testing.OpenApiParameters.Of(call.Value, description).ToList();
         string[] Named(string place) =>
             [.. parameters.Where(parameter => parameter.GetProperty("in").GetString() == place).Select(parameter => parameter.GetProperty("name").GetString()!)];
         return new Route(call.Name.ToUpperInvariant(), path, Named("query"), Named("header"), BodyOf(call.Value));

@@ -60,7 +60,7 @@ public sealed class DescriptionTests(ApiHost host) : IClassFixture<ApiHost>
         }
 
         if (path.Contains("{id}", StringComparison.Ordinal))
-            call.GetProperty("parameters").EnumerateArray().Count(parameter => parameter.GetProperty("name").GetString() == "id").ShouldBe(1);
+            Testing.OpenApiParameters.Of(call, document).Count(parameter => parameter.GetProperty("name").GetString() == "id").ShouldBe(1);
     }
 
     [Fact]

@@ -29,7 +29,9 @@ public sealed partial class OpenApiCompletenessTests(SqliteServices services) : 
     [Fact]
     public void Every_schema_field_and_parameter_is_described()
     {
-        var parameters = Operations.SelectMany(operation => operation["parameters"]?.AsArray() ?? []).OfType<JsonNode>();
+        var parameters = Operations.SelectMany(operation => operation["parameters"]?.AsArray() ?? []).OfType<JsonNode>()
+            .Where(parameter => parameter["$ref"] is null)
+            .Concat(ValuesOf(document["components"]!["parameters"]));
 
         var undescribed = ValuesOf(Schemas).Concat(Fields).Concat(parameters)
             .Where(node => string.IsNullOrWhiteSpace((string?)node["description"]));
