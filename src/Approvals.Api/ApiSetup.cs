@@ -114,6 +114,7 @@ public static class ApiSetup
         api.MapNamedPolicies();
         api.MapAllowances();
         api.MapFreezes();
+        api.MapFreezeSchedules();
         api.MapCluster();
         api.MapStream();
     }

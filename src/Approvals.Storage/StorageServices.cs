@@ -146,6 +146,7 @@ public static class StorageServices
             .AddSingleton<ISigningKeyStore, Keys.SigningKeys>()
             .AddSingleton<INamedPolicyStore, NamedPolicyStore>()
             .AddSingleton<IFreezeStore, FreezeStore>()
+            .AddSingleton<IFreezeScheduleStore, FreezeScheduleStore>()
             .AddSingleton<IReadyRequests, ReadyRequests>()
             .AddSingleton<FreezeCache>()
             .AddSingleton<IAnnouncementStore, AnnouncementStore>()
@@ -175,7 +176,7 @@ public static class StorageServices
         .AddSingleton<IJournal>(provider => new SqlJournal(
             provider.GetRequiredService<SqlDatabase>(),
             [.. Enumerable.Range(0, options.WriterConnections).Select(_ => new PostgresBatchWriter(provider.GetRequiredService<PostgresDatabase>()))],
-            options, provider.GetRequiredService<PostgresDatabase>().BreakerOf))
+            options, provider.GetRequiredService<PostgresDatabase>().BreakerOf, provider.GetService<OccurrenceWriter>()))
         .AddSingleton<IDeliveryQueue, PostgresDeliveryQueue>()
         .AddSingleton<IRebuild, RevocationIndex>()
         .AddSingleton<IRebuild, ListIndexes>()
@@ -198,7 +199,8 @@ public static class StorageServices
         .AddSingleton<SqlDatabase>(provider => provider.GetRequiredService<SqliteDatabase>())
         .AddSingleton<IJournal>(provider => new SqlJournal(
             provider.GetRequiredService<SqlDatabase>(),
-            [new SqliteBatchWriter(provider.GetRequiredService<SqliteDatabase>(), provider.GetRequiredService<TimeProvider>())], options))
+            [new SqliteBatchWriter(provider.GetRequiredService<SqliteDatabase>(), provider.GetRequiredService<TimeProvider>())],
+            options, occurrences: provider.GetService<OccurrenceWriter>()))
         .AddSingleton<ISessionSettings, SqliteSessionCheck>()
         .AddSingleton<IDatabaseIntegrity, SqliteIntegrity>()
         .AddSingleton<IDeliveryQueue, SqliteDeliveryQueue>()

@@ -108,6 +108,7 @@ public static class UiSetup
         pages.MapPolicyPages();
         pages.MapPolicyEditor();
         pages.MapFreezePages();
+        pages.MapFreezeSchedulePages();
         pages.MapPersonalDataPages();
         pages.MapAccountPages();
         pages.MapPersonPages();

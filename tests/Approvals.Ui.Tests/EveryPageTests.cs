@@ -26,6 +26,7 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
         "/history", "/history?q=%20&from=2027-01-02&to=2027-01-01&status=huge&tag=x", "/statistics",
         "/audit", "/audit?subject=policy:none&actor=x", "/audit/evidence",
         "/policies", $"/policies/{TeamSite.Policy}", $"/policies/{TeamSite.Policy}/edit", "/new-policy", "/freezes", "/freezes/new",
+        site.Schedule, site.Schedule + "/remove", site.OccurrenceLift,
         "/people", "/people" + User, "/people/invite", "/people/account" + User, "/people/data" + User,
         "/people/reset" + User, "/people/deactivate" + User, "/people/edit?login=octocat",
         "/groups", "/groups/members?group=security", "/keys", "/keys/new", "/agents", "/deliveries", "/deliveries?status=sent",
@@ -156,6 +157,6 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
     /// <summary>The path without its query, and with an asterisk in place of an ID or name.</summary>
     private static string RouteOf(string path) => Identifier().Replace(path.Split('?')[0], "*");
 
-    [GeneratedRegex("(?<=^/(approvals|policies|docs/guide)/)(?!new$)[^/]+", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    [GeneratedRegex("(?<=^/(approvals|policies|freezes|docs/guide)/)(?!new$)[^/]+", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Identifier();
 }

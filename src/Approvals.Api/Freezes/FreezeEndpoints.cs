@@ -19,7 +19,8 @@ namespace Approvals.Api.Freezes;
 /// <summary>Starts, lists and lifts freezes, and exempts requests from them.</summary>
 internal static class FreezeEndpoints
 {
-    public static IServiceCollection AddFreezes(this IServiceCollection services) => services.AddSingleton<FreezeService>();
+    public static IServiceCollection AddFreezes(this IServiceCollection services) =>
+        services.AddSingleton<FreezeService>().AddSingleton<FreezeScheduleService>();
 
     public static void MapFreezes(this RouteGroupBuilder api)
     {

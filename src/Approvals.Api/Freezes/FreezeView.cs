@@ -18,11 +18,15 @@ public sealed record FreezeView(Guid Id, string Reason, DateTimeOffset From, Pri
     /// <summary>True if the freeze is in force now.</summary>
     public required bool Active { get; init; }
 
+    /// <summary>Null unless a schedule planned the freeze.</summary>
+    public required Guid? ScheduleId { get; init; }
+
     internal static FreezeView Of(Freeze freeze, bool isActive) => new(freeze.Id, freeze.Reason, freeze.From, freeze.CreatedBy)
     {
         Policies = freeze.Policies,
         Except = freeze.Except,
         Until = freeze.Until,
         Active = isActive,
+        ScheduleId = freeze.ScheduleId,
     };
 }

@@ -48,6 +48,10 @@ public static class Examples
 
     public const string StartFreeze = """{ "reason": "Incident 77: checkout is down." }""";
 
+    public const string CreateFreezeSchedule = """
+        { "reason": "Weekend", "timeZone": "Europe/Berlin", "weekly": [{ "from": "fri 16:00", "until": "mon 08:00" }] }
+        """;
+
     public const string Exempt = """{ "reason": "This is the fix for incident 77." }""";
 
     public const string Release = """{ "running": "0199a0b0-0000-7000-8000-000000000001", "reason": "The runner was shut down." }""";
@@ -119,6 +123,7 @@ public static class Examples
         "Erase" => Erase,
         "ErasePerson" => Erase,
         "StartFreeze" => StartFreeze,
+        "CreateFreezeSchedule" => CreateFreezeSchedule,
         "Exempt" => Exempt,
         "ReleaseRun" => Release,
         "Redeem" => Redeem,

@@ -219,8 +219,8 @@ internal static class OpenApiFields
         "audiences" when declaring == typeof(PolicyDocument) => TextRules.MaxId,
         "run" or "host" when declaring == typeof(AgentProfile) => TextRules.MaxId,
         _ when !IsBody(declaring) => null,
-        "reason" when declaring == typeof(FreezeSpec) => FreezeSpec.MaxReason,
-        "policies" or "except" when declaring == typeof(FreezeSpec) => TextRules.MaxId,
+        "reason" when declaring == typeof(FreezeSpec) || declaring == typeof(FreezeScheduleSpec) => FreezeSpec.MaxReason,
+        "policies" or "except" when declaring == typeof(FreezeSpec) || declaring == typeof(FreezeScheduleSpec) => TextRules.MaxId,
         "reason" or "comment" or "text" => TextRules.MaxRemark,
         "workflowId" or "jobId" or "concurrency" or "callback" or "label" or "tags" or "choices" or "audience" or "contextHash" => TextRules.MaxId,
         "name" when declaring == typeof(StageSpec) || declaring == typeof(InputSpec) || declaring == typeof(ExampleSpec) =>

@@ -20,7 +20,8 @@ internal static class OperationGroups
         ("Policies", "Set who can ask and who must approve.",
             ["Policies", "PutPolicies", "GetPolicy", "PutPolicy", "DeletePolicy", "ReplayPolicy"]),
         ("Freezes", "Hold actions during an incident or a planned period.",
-            ["Freezes", "StartFreeze", "PreviewLift", "LiftFreeze", "Exempt"]),
+            ["Freezes", "StartFreeze", "PreviewLift", "LiftFreeze", "Exempt", "FreezeSchedules", "CreateFreezeSchedule",
+                "RemoveFreezeSchedule"]),
         ("Notifications", "Read notifications, choose channels and track deliveries.",
             [
                 "ListNotifications", "CountNotifications", "ReadNotification", "ReadAllNotifications", "GetPreferences",

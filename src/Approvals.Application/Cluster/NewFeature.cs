@@ -23,4 +23,7 @@ public enum NewFeature
 
     /// <summary>Whether a comment's author could vote. Older versions read such comments, but their entities do not record it.</summary>
     CommenterRights,
+
+    /// <summary>Schedules. Older versions enforce their freezes, but cannot erase a creator or apply an approved removal.</summary>
+    FreezeSchedules,
 }

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using Approvals.Application.AdminLog;
 using Approvals.Application.Holds;
 using Approvals.Application.NamedPolicies;
@@ -44,9 +42,8 @@ public sealed class FreezeService(
 
         var call = AdminCall.Of(caller);
         var errors = new ValidationErrors();
-        var freeze = spec.Read(IdFor(key), call.Actor, clock.RequireNow(), errors);
-        await CheckPoliciesAsync("policies", freeze?.Policies, errors);
-        await CheckPoliciesAsync("except", freeze?.Except, errors);
+        var freeze = spec.Read(FreezeCreation.IdFor(key), call.Actor, clock.RequireNow(), errors);
+        await FreezeCreation.CheckPoliciesAsync(freeze, policies, errors);
         if (freeze is null || errors.Any)
             return Refuse(Refusal.Invalid(errors.ToErrors()));
 
@@ -123,25 +120,8 @@ public sealed class FreezeService(
 
     private static FreezeResult Refuse(Refusal refusal) => new(null, refusal, Changed: false);
 
-    /// <summary>A retry gets the same ID on every node, so it cannot start a second freeze.</summary>
-    private static Guid IdFor(IdempotencyKey? key) =>
-        key is null ? Guid.CreateVersion7() : new Guid(SHA256.HashData(Encoding.UTF8.GetBytes(key.Scope)).AsSpan(0, 16));
-
     private static bool IsRetry(Freeze sent, Freeze stored) =>
-        sent.Reason == stored.Reason
+        sent.HasSameReasonAndScope(stored)
         && sent.Until == stored.Until
-        && (sent.From == stored.From || (sent.IsActiveAt(sent.CreatedAt) && stored.IsActiveAt(sent.CreatedAt)))
-        && (sent.Policies ?? []).SequenceEqual(stored.Policies ?? [], StringComparer.Ordinal)
-        && sent.Except.SequenceEqual(stored.Except, StringComparer.Ordinal);
-
-    /// <summary>A misspelled name would freeze nothing. A deleted policy is accepted, because it can still have pending requests.</summary>
-    private async Task CheckPoliciesAsync(string field, IReadOnlyList<string>? names, ValidationErrors errors)
-    {
-        if (names is null || names.Count == 0)
-            return;
-
-        var known = await policies.CurrentAsync();
-        foreach (var name in names.Where(name => known.Find(name) is null))
-            errors.Add(field, $"The policy '{name}' does not exist.");
-    }
+        && (sent.From == stored.From || (sent.IsActiveAt(sent.CreatedAt) && stored.IsActiveAt(sent.CreatedAt)));
 }

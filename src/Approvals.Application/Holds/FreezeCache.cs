@@ -6,6 +6,7 @@ namespace Approvals.Application.Holds;
 public sealed class FreezeCache
 {
     private readonly IFreezeStore store;
+    private readonly OccurrenceWriter? occurrences;
 
     /// <summary>Reads run one at a time, so an older set never replaces a newer one.</summary>
     private readonly SharedCall reads;
@@ -14,9 +15,10 @@ public sealed class FreezeCache
 
     private volatile TaskCompletionSource nextChange = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    public FreezeCache(IFreezeStore store)
+    public FreezeCache(IFreezeStore store, OccurrenceWriter? occurrences = null)
     {
         this.store = store;
+        this.occurrences = occurrences;
         reads = new SharedCall(LoadAsync);
     }
 
@@ -38,6 +40,8 @@ public sealed class FreezeCache
 
     private async Task LoadAsync()
     {
+        if (occurrences is not null)
+            await occurrences.EnsureWrittenAsync(CancellationToken.None);
         var before = current;
         current = await store.LoadAsync(CancellationToken.None);
         if (current.Changes == before.Changes && current.All.Count == before.All.Count)

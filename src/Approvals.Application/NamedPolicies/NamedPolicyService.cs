@@ -15,7 +15,8 @@ namespace Approvals.Application.NamedPolicies;
 
 /// <summary>The named policies. A change holds for every request that is made after it was acknowledged, on every node.</summary>
 public sealed class NamedPolicyService(
-    INamedPolicyStore store, AccessCache cache, RequestDefaults defaults, IProtectedCalls calls, IFreezeStore? freezes = null)
+    INamedPolicyStore store, AccessCache cache, RequestDefaults defaults, IProtectedCalls calls, IFreezeStore? freezes = null,
+    IFreezeScheduleStore? schedules = null)
     : ICurrentPolicies
 {
     /// <summary>The newest versions, with every change that was acknowledged before this was called.</summary>
@@ -158,6 +159,14 @@ public sealed class NamedPolicyService(
     /// <summary>A freeze covers policies by name, so it would not cover the policy that replaces a deleted one.</summary>
     internal async Task<Refusal?> RefusalOfDeletionAsync(string name, CancellationToken cancellationToken)
     {
+        var weekly = schedules is null ? [] : await schedules.ListAsync(cancellationToken).ConfigureAwait(false);
+        if (weekly.Any(schedule => schedule.Policies is not null && schedule.Covers(name)))
+        {
+            return new Refusal(
+                RefusalCode.Forbidden,
+                "A freeze schedule names this policy, and would not cover its replacement. Remove the schedule first.");
+        }
+
         var open = freezes is null ? [] : (await freezes.LoadAsync(cancellationToken).ConfigureAwait(false)).All;
         return open.Any(freeze => freeze.Policies is not null && freeze.Covers(name))
             ? new Refusal(RefusalCode.Forbidden, "A freeze names this policy, and would not cover its replacement. Lift the freeze first.")

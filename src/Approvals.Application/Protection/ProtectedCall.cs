@@ -22,6 +22,7 @@ namespace Approvals.Application.Protection;
 [JsonDerivedType(typeof(Replace), "replace")]
 [JsonDerivedType(typeof(EraseRequest), "erase-request")]
 [JsonDerivedType(typeof(LiftFreeze), "lift-freeze")]
+[JsonDerivedType(typeof(RemoveFreezeSchedule), "remove-freeze-schedule")]
 [JsonDerivedType(typeof(Exempt), "exempt")]
 public abstract record ProtectedCall
 {
@@ -110,6 +111,8 @@ public abstract record ProtectedCall
     public sealed record EraseRequest(Guid Target, string Reason) : ProtectedCall;
 
     public sealed record LiftFreeze(Guid Id) : ProtectedCall;
+
+    public sealed record RemoveFreezeSchedule(Guid Id) : ProtectedCall;
 
     public sealed record Exempt(Guid Target, string Reason) : ProtectedCall;
 }

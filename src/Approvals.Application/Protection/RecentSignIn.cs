@@ -22,7 +22,7 @@ public static class RecentSignIn
     public static void Require(Caller caller, ProtectedCall call)
     {
         var keepsAccess = call is ProtectedCall.Override or ProtectedCall.Replace or ProtectedCall.EraseRequest or ProtectedCall.ErasePerson
-            or ProtectedCall.LiftFreeze or ProtectedCall.Exempt;
+            or ProtectedCall.LiftFreeze or ProtectedCall.RemoveFreezeSchedule or ProtectedCall.Exempt;
         if (keepsAccess)
             RequireForCookie(caller);
         else

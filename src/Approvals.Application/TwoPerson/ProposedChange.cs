@@ -106,6 +106,7 @@ public sealed record ProposedChange(AdminChange Main, IReadOnlyList<AdminChange>
         "request.approver-replaced" => $"Replace an approver: {(string?)change.After!["title"]}",
         "request.exempted" => $"Exempt from the freeze: {(string?)change.After!["title"]}",
         "freeze.lifted" => $"Lift the freeze: {((string?)change.Before!["reason"])?.ReplaceLineEndings(" ")}",
+        "freeze.schedule-removed" => $"Remove the freeze schedule: {((string?)change.Before!["reason"])?.ReplaceLineEndings(" ")}",
         "request.erased" => $"Erase request {NameOf(change)}",
         _ => $"{change.Type}: {change.Subject}",
     };

@@ -33,6 +33,8 @@ public sealed class StoredCalls(IServiceProvider services, TimeProvider time)
             await SendAsync(replace.Target, new ApprovalCommand.Replace(caller, replace.From, replace.To, replace.Reason), token),
         ProtectedCall.EraseRequest erase => await SendAsync(erase.Target, new ApprovalCommand.Erase(caller, erase.Reason), token),
         ProtectedCall.LiftFreeze lift => Done((await Get<FreezeService>().LiftAsync(lift.Id, caller, token))?.Detail),
+        ProtectedCall.RemoveFreezeSchedule removal =>
+            Done((await Get<FreezeScheduleService>().RemoveAsync(removal.Id, caller, token))?.Detail),
         ProtectedCall.Exempt exempt => await SendAsync(exempt.Target, new ApprovalCommand.Exempt(caller, exempt.Reason), token),
         _ => throw new ArgumentOutOfRangeException(nameof(call)),
     };

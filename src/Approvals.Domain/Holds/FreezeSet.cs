@@ -32,6 +32,14 @@ public sealed record FreezeSet(long Changes, IReadOnlyList<Freeze> All)
         return !hasTimedOut && HoldOf(approval, now) is { Ready: true } && Without(freeze).HoldOf(approval, now) is null;
     }
 
+    /// <summary>The last of the freezes that follow a freeze's hold without a gap, for text that says how long a request waits.</summary>
+    public Hold LastAdjoining(Hold hold, Approval approval)
+    {
+        while (hold is { Kind: HoldKind.Freeze, Until: { } end } && LongestFreezeOf(approval, end) is { } next)
+            hold = hold with { Reason = next.Reason, Until = next.Until };
+        return hold;
+    }
+
     /// <summary>When a freeze next starts or ends; null if no such time is known.</summary>
     public DateTimeOffset? NextChangeAfter(DateTimeOffset now) => Boundaries().Where(time => time > now).Min();
 

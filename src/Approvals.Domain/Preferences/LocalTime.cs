@@ -44,6 +44,15 @@ public static class LocalTime
         return ticks >= DateTime.MinValue.Ticks && ticks <= DateTime.MaxValue.Ticks ? new DateTimeOffset(ticks, TimeSpan.Zero) : null;
     }
 
+    /// <summary>The earliest instant that a local time can mean. A skipped time is read with the offset from after the change.</summary>
+    internal static DateTimeOffset EarliestInstant(DateTime local, TimeZoneInfo zone)
+    {
+        var valid = local;
+        while (zone.IsInvalidTime(valid))
+            valid = valid.AddMinutes(15);
+        return Instant(valid, zone, last: false)!.Value - (valid - local);
+    }
+
     /// <summary>The local time of an instant.</summary>
     public static DateTime ToLocalTime(DateTimeOffset instant, TimeZoneInfo zone) => TimeZoneInfo.ConvertTime(instant, zone).DateTime;
 

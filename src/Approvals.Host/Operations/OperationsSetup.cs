@@ -1,6 +1,8 @@
 using System.Globalization;
 using Approvals.Actors.Cluster;
+using Approvals.Application.Changes;
 using Approvals.Application.Health;
+using Approvals.Application.Holds;
 using Approvals.Application.Lifecycle;
 using Approvals.Application.Maintenance;
 using Approvals.Host.Auth;
@@ -27,6 +29,8 @@ public static class OperationsSetup
         builder.Services.AddSingleton<Readiness>();
         builder.Services.AddSingleton(new AccessSettings(builder.Configuration));
         builder.Services.AddSingleton(LoggedSettings.Read(builder.Configuration, settings.Auth));
+        builder.Services.AddSingleton<OccurrenceWriter>();
+        builder.Services.AddSingleton<IReconciler>(provider => provider.GetRequiredService<OccurrenceWriter>());
         builder.Services.AddSingleton<SchemaPreparation>();
         builder.Services.AddHostedService(provider => provider.GetRequiredService<SchemaPreparation>());
         string?[] notices = [.. settings.Warnings, settings.TimeLimitWarning, TemporaryFolder.FindProblem()];

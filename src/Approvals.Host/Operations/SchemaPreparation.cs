@@ -4,6 +4,7 @@ using Approvals.Application;
 using Approvals.Application.Accounts;
 using Approvals.Application.AdminLog;
 using Approvals.Application.Announcements;
+using Approvals.Application.Holds;
 using Approvals.Application.Journal;
 using Approvals.Application.Lifecycle;
 using Approvals.Application.Restores;
@@ -22,7 +23,7 @@ public sealed class SchemaPreparation(
     ISchema schema, ISettingsLog settingsLog, LoggedSettings settings, Readiness readiness, IHostApplicationLifetime lifetime,
     TimeProvider time, ILogger<SchemaPreparation> log, TimeLimits? timeLimits = null,
     AccessSettings? accessSettings = null, IAnnouncementStore? announcements = null, NewDatabaseGuard? newDatabaseGuard = null,
-    IRestores? restores = null)
+    IRestores? restores = null, OccurrenceWriter? occurrences = null)
     : BackgroundService, IHostedLifecycleService
 {
     /// <summary>How long the start waits for a slow database before it continues without it.</summary>
@@ -99,6 +100,8 @@ public sealed class SchemaPreparation(
         await settingsLog.RecordAsync(sections, new AdminCall(Invitations.Server), cancellationToken);
         if (announcements is not null)
             await announcements.AdoptOlderAsync(cancellationToken);
+        if (occurrences is not null)
+            await occurrences.EnsureWrittenAsync(cancellationToken);
         readiness.MarkSchemaPrepared();
     }
 

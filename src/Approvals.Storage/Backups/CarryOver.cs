@@ -163,7 +163,7 @@ public sealed class CarryOver(Func<DatabaseOptions, IServiceProvider> openStorag
         const string Restrictions = """
             'key.revoked', 'agent.stopped', 'account.deactivated', 'user.deactivated', 'user.deleted', 'group.member-removed',
             'person.signed-out', 'person.erased', 'request.erased', 'database.restored', 'database.restore-reviewed',
-            'settings.changed', 'freeze.started', 'passkey.added', 'passkey.removed', 'password.changed'
+            'settings.changed', 'freeze.started', 'freeze.scheduled', 'passkey.added', 'passkey.removed', 'password.changed'
             """;
         (string, IReadOnlyList<string>)[] tasks =
         [

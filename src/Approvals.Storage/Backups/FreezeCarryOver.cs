@@ -1,19 +1,26 @@
+using Approvals.Application.AdminLog;
+using Approvals.Domain.Principals;
 using Approvals.Storage.Holds;
 
 namespace Approvals.Storage.Backups;
 
-/// <summary>Adds the current and planned freezes of the previous database. A lift is not a restriction, so it is not repeated.</summary>
+/// <summary>
+/// Adds the current and planned freezes of the previous database, and its schedules. A lift or a removal is not a restriction, so it is
+/// not repeated.
+/// </summary>
 internal sealed class FreezeCarryOver(PreviousDatabase previous, SqlDatabase restored, TimeProvider time)
 {
     public const string Subject = "freezes";
+    public const string ScheduleSubject = "freeze schedules";
 
     /// <returns>The number of added freezes.</returns>
     public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
         if (!await previous.HasTableAsync(Subject, "freezes", cancellationToken))
             return 0;
+        var columns = await HasSchedulesAsync(cancellationToken) ? FreezeSql.Columns : FreezeSql.ColumnsBeforeSchedules + ", NULL";
         var open = await previous.TryQueryAsync(
-            Subject, $"SELECT {FreezeSql.Columns} FROM (SELECT @now AS at) now JOIN freezes f ON {FreezeSql.IsOpen} ORDER BY f.revision",
+            Subject, $"SELECT {columns} FROM (SELECT @now AS at) now JOIN freezes f ON {FreezeSql.IsOpen} ORDER BY f.revision",
             new { now = time.GetUtcNow() }, FreezeSql.Read, cancellationToken);
         var store = new FreezeStore(restored);
         var added = 0;
@@ -25,4 +32,25 @@ internal sealed class FreezeCarryOver(PreviousDatabase previous, SqlDatabase res
 
         return added;
     }
+
+    /// <returns>The number of added schedules.</returns>
+    public async Task<int> AddSchedulesAsync(CancellationToken cancellationToken)
+    {
+        if (!await HasSchedulesAsync(cancellationToken))
+            return 0;
+        var schedules = await previous.TryQueryAsync(
+            ScheduleSubject, FreezeScheduleStore.ListSql, null, FreezeScheduleStore.Read, cancellationToken);
+        var store = new FreezeScheduleStore(restored);
+        var added = 0;
+        foreach (var schedule in schedules ?? [])
+        {
+            if ((await store.AddAsync(schedule, new AdminCall(ServerNames.Server), cancellationToken)).IsNew)
+                added++;
+        }
+
+        return added;
+    }
+
+    private Task<bool> HasSchedulesAsync(CancellationToken cancellationToken) =>
+        previous.HasTableAsync(Subject, "freeze_schedules", cancellationToken);
 }

@@ -47,6 +47,7 @@ internal sealed class RestrictionCarryOver(IServiceProvider services, Action<lon
             Count(subject, count);
         var freezes = ActivatorUtilities.CreateInstance<FreezeCarryOver>(services, previous);
         Count(FreezeCarryOver.Subject, await freezes.RunAsync(cancellationToken));
+        Count(FreezeCarryOver.ScheduleSubject, await freezes.AddSchedulesAsync(cancellationToken));
         var policies = ActivatorUtilities.CreateInstance<PolicyCarryOver>(services, previous);
         Count(PolicyCarryOver.Subject, await policies.RunAsync(cancellationToken));
         await erasures.EraseAsync(erased, cancellationToken);

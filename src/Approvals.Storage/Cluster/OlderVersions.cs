@@ -20,6 +20,7 @@ internal sealed class OlderVersions(SqlDatabase database, ILogger<OlderVersions>
         [NewFeature.ChangeRequests] = 57,
         [NewFeature.CallArguments] = 57,
         [NewFeature.CommenterRights] = 57,
+        [NewFeature.FreezeSchedules] = 58,
     };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)

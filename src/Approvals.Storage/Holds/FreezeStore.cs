@@ -1,6 +1,4 @@
 using System.Data.Common;
-using System.Globalization;
-using System.Text.Json.Nodes;
 using Approvals.Application.AdminLog;
 using Approvals.Application.Holds;
 using Approvals.Domain.Holds;
@@ -11,17 +9,6 @@ namespace Approvals.Storage.Holds;
 
 internal sealed class FreezeStore(SqlDatabase database) : IFreezeStore
 {
-    /// <summary>
-    /// Waits for the commits that have called <c>lock_freeze_revision</c>, and makes later ones wait. If this process hangs, PostgreSQL
-    /// ends its session.
-    /// </summary>
-    private const string Lock = """
-        DO $$ BEGIN
-          PERFORM set_config('idle_in_transaction_session_timeout', coalesce(nullif(current_setting('lock_timeout'), '0'), '10s'), true);
-          PERFORM pg_advisory_xact_lock('freezes'::regclass::oid::bigint);
-        END $$;
-        """;
-
     private readonly AdminLogWriter log = new(database.Dialect);
 
     public async Task<FreezeSet> LoadAsync(CancellationToken cancellationToken) =>
@@ -40,18 +27,11 @@ internal sealed class FreezeStore(SqlDatabase database) : IFreezeStore
             call,
             async connection =>
             {
-                var (revision, now) = await LockAsync(connection, cancellationToken);
+                var write = await FreezeWrite.BeginAsync(connection, database.Dialect, cancellationToken);
                 if (await FindAsync(connection, id, cancellationToken) is not { } freeze)
                     return false;
-                var lifted = await connection.ExecuteAsync(
-                    """
-                    UPDATE freezes SET lifted_at = @now, revision = @revision
-                    WHERE id = @id AND lifted_at IS NULL AND (ends_at IS NULL OR ends_at > @now)
-                    """,
-                    new { id, now, revision }, cancellationToken);
-                var change = new AdminChange("freeze.lifted", SubjectOf(freeze), StateOf(freeze), After: null);
-                if (lifted == 1)
-                    await log.WriteAsync(connection, call, [change], cancellationToken);
+                if (await write.LiftAsync(id, cancellationToken))
+                    await log.WriteAsync(connection, call, [FreezeChanges.Lifted(freeze)], cancellationToken);
                 return true;
             },
             cancellationToken);
@@ -68,27 +48,15 @@ internal sealed class FreezeStore(SqlDatabase database) : IFreezeStore
             call,
             async connection =>
             {
-                var (revision, now) = await LockAsync(connection, token);
-                var freeze = create(now);
+                var write = await FreezeWrite.BeginAsync(connection, database.Dialect, token);
+                var freeze = create(write.Now);
                 if (await FindAsync(connection, freeze.Id, token) is { } existing)
                     return (existing, false);
-                await InsertAsync(connection, freeze, revision, token);
-                var change = new AdminChange("freeze.started", SubjectOf(freeze), Before: null, StateOf(freeze));
-                await log.WriteAsync(connection, call, [change], token);
+                await write.InsertAsync(freeze, token);
+                await log.WriteAsync(connection, call, [FreezeChanges.Started(freeze)], token);
                 return (freeze, true);
             },
             token);
-
-    /// <returns>The next revision, and the time after the wait.</returns>
-    private async Task<(long Revision, DateTimeOffset Now)> LockAsync(DbConnection connection, CancellationToken token)
-    {
-        var rows = await connection.QueryAsync(
-            $"{database.Dialect.Lock(Lock)} SELECT {FreezeSql.Revision}, date_trunc('milliseconds', clock_timestamp())",
-            null, row => (row.GetInt64(0), row.Time(1)), token);
-        var (revision, now) = rows[0];
-        // With a plain count, a failover that loses a change would let the next change reuse a revision that nodes still remember.
-        return (Math.Max(revision + 1, now.ToUnixTimeMilliseconds()), now);
-    }
 
     /// <summary>The row lock makes a repeat, which changes nothing, wait for a synchronous standby too.</summary>
     private async Task<Freeze?> FindAsync(DbConnection connection, Guid id, CancellationToken token)
@@ -96,41 +64,4 @@ internal sealed class FreezeStore(SqlDatabase database) : IFreezeStore
         var sql = $"SELECT {FreezeSql.Columns} FROM freezes WHERE id = @id {database.Dialect.Lock("FOR SHARE")}";
         return (await connection.QueryAsync(sql, new { id }, FreezeSql.Read, token)).SingleOrDefault();
     }
-
-    private static Task<int> InsertAsync(DbConnection connection, Freeze freeze, long revision, CancellationToken token) =>
-        connection.ExecuteAsync(
-            $"""
-            INSERT INTO freezes ({FreezeSql.Columns}, revision)
-            VALUES (@Id, @Reason, @policies, @excepted, @From, @Until, @createdBy, @CreatedAt, @revision)
-            """,
-            new
-            {
-                freeze.Id,
-                freeze.Reason,
-                policies = freeze.Policies?.ToArray(),
-                excepted = freeze.Except.ToArray(),
-                freeze.From,
-                freeze.Until,
-                createdBy = freeze.CreatedBy.Text,
-                freeze.CreatedAt,
-                revision,
-            },
-            token);
-
-    private static string SubjectOf(Freeze freeze) => $"freeze:{freeze.Id}";
-
-    private static JsonObject StateOf(Freeze freeze)
-    {
-        var state = new JsonObject { ["reason"] = freeze.Reason, ["from"] = TextOf(freeze.From) };
-        if (freeze.Until is { } until)
-            state["until"] = TextOf(until);
-        if (freeze.Policies is not null)
-            state["policies"] = LoggedValues.ListOf(freeze.Policies);
-        if (freeze.Except.Count > 0)
-            state["except"] = LoggedValues.ListOf(freeze.Except);
-        return state;
-    }
-
-    private static string TextOf(DateTimeOffset time) =>
-        time.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.fff'Z'", CultureInfo.InvariantCulture);
 }

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Approvals.Application.Holds;
 using Approvals.Application.Journal;
 using Approvals.Domain;
 using Approvals.Domain.Holds;
@@ -11,8 +12,10 @@ using Npgsql;
 namespace Approvals.Storage.Journal;
 
 /// <param name="breaker">Returns the circuit breaker for an entry; null for none.</param>
+/// <param name="occurrences">Null in maintenance commands, which approve and start nothing.</param>
 internal sealed class SqlJournal(
-    SqlDatabase database, IReadOnlyList<IBatchWriter> writers, DatabaseOptions options, Func<JournalEntry, DatabaseBreaker>? breaker = null) : IJournal, IAsyncDisposable
+    SqlDatabase database, IReadOnlyList<IBatchWriter> writers, DatabaseOptions options, Func<JournalEntry, DatabaseBreaker>? breaker = null,
+    OccurrenceWriter? occurrences = null) : IJournal, IAsyncDisposable
 {
     /// <summary>If PostgreSQL sees how many ids there are, it plans every call anew, which takes longer than the reading. So we hide them in a subquery.</summary>
     private readonly string loadSql = $"""
@@ -37,8 +40,13 @@ internal sealed class SqlJournal(
     public Task<AppendResult> AppendAsync(JournalEntry entry, CancellationToken cancellationToken) =>
         RestrictionLog.Concerns(entry) ? CommitAndLogAsync(entry, cancellationToken) : CommitAsync(entry, cancellationToken);
 
-    public Task<LoadResult> LoadAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellationToken) =>
-        database.States.ReadAsync(connection => LoadAsync(connection, loadSql, [.. ids], cancellationToken), cancellationToken);
+    public async Task<LoadResult> LoadAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellationToken)
+    {
+        if (occurrences is not null)
+            await occurrences.EnsureWrittenAsync(cancellationToken);
+        return await database.States.ReadAsync(
+            connection => LoadAsync(connection, loadSql, [.. ids], cancellationToken), cancellationToken);
+    }
 
     /// <summary>Uses the connection that writes, because SQLite has only one: when the read begins, the earlier writes have ended.</summary>
     public Task<LoadResult> LoadSettledAsync(Guid id, CancellationToken cancellationToken) => database.States.WriteAsync(

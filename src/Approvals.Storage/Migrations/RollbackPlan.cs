@@ -12,8 +12,11 @@ public sealed record RollbackPlan(int Version, IReadOnlyList<DataLoss> Losses)
     /// <summary>The newest migration that the previous release knows.</summary>
     public const int PreviousSchema = 56;
 
+    /// <summary>False if the release can start without the rollback. It then ignores the data in <see cref="Losses"/>.</summary>
+    public bool IsRequired { get; private init; }
+
     /// <param name="schema">The newest migration that the release knows.</param>
-    /// <returns>Null if the release can start without a rollback.</returns>
+    /// <returns>Null if the release can start without a rollback, and knows all the data.</returns>
     public static Task<RollbackPlan?> ReadAsync(IServiceProvider storage, int schema, CancellationToken cancellationToken)
     {
         var database = storage.GetRequiredService<SqlDatabase>();
@@ -23,10 +26,11 @@ public sealed record RollbackPlan(int Version, IReadOnlyList<DataLoss> Losses)
                 var blocking = await connection.QueryAsync(
                     $"SELECT version FROM schema_migrations WHERE compatible_from > {schema} ORDER BY version",
                     null, row => row.GetInt32(0), cancellationToken);
-                if (blocking.Count == 0)
-                    return null;
                 var undone = Migration.Of(database.Dialect, "Undo").Where(undo => undo.Version > schema);
-                return new RollbackPlan(schema, await DeclaredLoss.CountAsync(connection, undone, cancellationToken));
+                var losses = await DeclaredLoss.CountAsync(connection, undone, cancellationToken);
+                if (blocking.Count == 0 && losses.Count == 0)
+                    return null;
+                return new RollbackPlan(schema, losses) { IsRequired = blocking.Count > 0 };
             },
             cancellationToken);
     }

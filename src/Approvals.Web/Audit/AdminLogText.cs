@@ -63,6 +63,8 @@ internal static class AdminLogText
             "settings.changed" => Sentence.Of($"Changed the {subject} settings"),
             "freeze.started" => Sentence.Plain("Created a freeze"),
             "freeze.lifted" => Sentence.Plain("Lifted a freeze"),
+            "freeze.scheduled" => Sentence.Plain("Created a freeze schedule"),
+            "freeze.schedule-removed" => Sentence.Plain("Removed a freeze schedule"),
             "request.exempted" => Sentence.Plain("Exempted a request from a freeze"),
             "request.overridden" => Sentence.Plain("Overrode a request"),
             "request.approver-replaced" => Sentence.Plain("Replaced an approver on a request"),

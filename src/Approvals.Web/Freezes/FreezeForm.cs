@@ -7,7 +7,7 @@ using Approvals.Web.Components;
 
 namespace Approvals.Web.Freezes;
 
-/// <summary>The fields of a new freeze, as typed.</summary>
+/// <summary>The fields of a new freeze or schedule, as typed.</summary>
 /// <param name="Scope"><see cref="All"/>, <see cref="Only"/> or <see cref="Except"/>.</param>
 public sealed record FreezeForm(string Reason, string Scope, IReadOnlyList<string> Policies, TypedTime From, TypedTime Until)
 {
@@ -18,13 +18,21 @@ public sealed record FreezeForm(string Reason, string Scope, IReadOnlyList<strin
     /// <summary>The idempotency key, so that a form that is submitted twice starts one freeze.</summary>
     public Guid Key { get; private init; } = Guid.NewGuid();
 
+    public bool IsWeekly { get; private init; }
+
+    public WeeklyFields Weekly { get; private init; } = WeeklyFields.Weekend;
+
     public static FreezeForm Empty => new("", All, [], TypedTime.Empty, TypedTime.Empty);
 
     public static FreezeForm Read(IFormCollection form)
     {
         var read = new FreezeForm(
             form["reason"].ToString().Trim(), form["scope"].FirstOrDefault() ?? All, [.. form["policies"].OfType<string>()],
-            TypedTime.Read(form, "from"), TypedTime.Read(form, "until"));
+            TypedTime.Read(form, "from"), TypedTime.Read(form, "until"))
+        {
+            IsWeekly = form["repeat"] == "weekly",
+            Weekly = WeeklyFields.Read(form),
+        };
         return Guid.TryParseExact(form["key"], "D", out var key) ? read with { Key = key } : read;
     }
 
@@ -34,6 +42,8 @@ public sealed record FreezeForm(string Reason, string Scope, IReadOnlyList<strin
         var errors = new Dictionary<string, string[]>(StringComparer.Ordinal);
         if (Scope is Only or Except && Policies.Count == 0)
             errors["policies"] = ["Select at least one policy."];
+        if (IsWeekly)
+            return errors;
         if (From.Error is { } from)
             errors["from"] = [from];
         if (Until.Error is { } until)
@@ -50,9 +60,19 @@ public sealed record FreezeForm(string Reason, string Scope, IReadOnlyList<strin
         Until = Until.Latest is { } end ? DisplayText.Iso(end) : null,
     };
 
+    public FreezeScheduleSpec ToScheduleSpec() => new()
+    {
+        Reason = Reason,
+        Policies = Scope == Only ? Policies : null,
+        Except = Scope == Except ? Policies : null,
+        TimeZone = Weekly.TimeZone,
+        Weekly = [Weekly.ToSpec()],
+    };
+
     public IdempotencyKey KeyFor(Caller caller)
     {
-        var digest = BodyReader.Hash(JsonSerializer.SerializeToElement(ToSpec()));
+        object spec = IsWeekly ? ToScheduleSpec() : ToSpec();
+        var digest = BodyReader.Hash(JsonSerializer.SerializeToElement(spec));
         return IdempotencyKeyHeader.Scope($"{Key} {digest}", caller, "web freezes", digest);
     }
 }

@@ -32,20 +32,32 @@ internal static class FreezePages
         forms.MapPost(Address + "/{id}/lift", Lift);
     }
 
-    private static async Task<IResult> Show(HttpContext context, FreezeService freezes) =>
-        Page.Of<FreezesPage>(await freezes.ListAsync(context.RequestAborted));
+    private static async Task<IResult> Show(HttpContext context, FreezeService freezes, FreezeScheduleService schedules)
+    {
+        var weekly = await schedules.ListAsync(context.Person(), context.RequestAborted);
+        var open = await freezes.ListAsync(context.RequestAborted);
+        var single = open.Where(freeze => weekly.All(listed => listed.Schedule.Id != freeze.ScheduleId));
+        return Page.Of<FreezesPage>(new FreezesModel([.. single], weekly));
+    }
 
     private static async Task<IResult> ShowForm(NamedPolicyService policies) =>
         Page.Of<NewFreezePage>(await ModelOfAsync(FreezeForm.Empty, policies));
 
-    private static async Task<IResult> Start(HttpContext context, FreezeService freezes, NamedPolicyService policies)
+    private static async Task<IResult> Start(
+        HttpContext context, FreezeService freezes, FreezeScheduleService schedules, NamedPolicyService policies)
     {
         var form = FreezeForm.Read(await BodyReader.ReadFormAsync(context));
-        if (await TryStartAsync(context, form, freezes) is not { } problem)
-            return new SeeOther(Address);
-        var advice = problem.Errors is { Count: > 0 } ? "Fix the errors below." : problem.Detail;
-        var model = await ModelOfAsync(form, policies) with { Fault = $"The freeze wasn't started. {advice}", Errors = problem.Errors };
-        return Page.Of<NewFreezePage>(model, problem.Status);
+        if (form.Validate() is { Count: > 0 } errors)
+            return await ShowProblemAsync(form, Problems.Of(Refusal.Invalid(errors), null), policies);
+        try
+        {
+            var (next, refusal) = form.IsWeekly ? await ScheduleAsync(context, form, schedules) : await StartAsync(context, form, freezes);
+            return refusal is null ? new SeeOther(next) : await ShowProblemAsync(form, Problems.Of(refusal, null), policies);
+        }
+        catch (OlderVersionException older)
+        {
+            return await ShowProblemAsync(form, Problems.Of(older), policies);
+        }
     }
 
     private static async Task<IResult> ShowLift(HttpContext context, string id, FreezeService freezes)
@@ -66,19 +78,27 @@ internal static class FreezePages
         return refusal.Code == RefusalCode.NotFound ? NotFound : Page.Of<ErrorPage>(ErrorModel.Of(problem, context), problem.Status);
     }
 
-    private static async Task<Problem?> TryStartAsync(HttpContext context, FreezeForm form, FreezeService freezes)
+    private static async Task<(string Next, Refusal? Refusal)> StartAsync(HttpContext context, FreezeForm form, FreezeService freezes)
     {
-        if (form.Validate() is { Count: > 0 } errors)
-            return Problems.Of(Refusal.Invalid(errors), null);
-        try
-        {
-            var result = await freezes.StartAsync(form.ToSpec(), context.Person(), form.KeyFor(context.Person()), context.RequestAborted);
-            return result.Refusal is { } refusal ? Problems.Of(refusal, null) : null;
-        }
-        catch (OlderVersionException older)
-        {
-            return Problems.Of(older);
-        }
+        var result = await freezes.StartAsync(form.ToSpec(), context.Person(), form.KeyFor(context.Person()), context.RequestAborted);
+        return (Address, result.Refusal);
+    }
+
+    /// <summary>Continues to the schedule's page, which shows its warnings.</summary>
+    private static async Task<(string Next, Refusal? Refusal)> ScheduleAsync(
+        HttpContext context, FreezeForm form, FreezeScheduleService schedules)
+    {
+        var person = context.Person();
+        var (listed, refusal, _) = await schedules.CreateAsync(form.ToScheduleSpec(), person, form.KeyFor(person), context.RequestAborted);
+        return (listed is null ? Address : FreezeSchedulePages.PathOf(listed.Schedule.Id), refusal);
+    }
+
+    private static async Task<IResult> ShowProblemAsync(FreezeForm form, Problem problem, NamedPolicyService policies)
+    {
+        var outcome = form.IsWeekly ? "The schedule wasn't saved." : "The freeze wasn't started.";
+        var advice = problem.Errors is { Count: > 0 } ? "Fix the errors below." : problem.Detail;
+        var model = await ModelOfAsync(form, policies) with { Fault = $"{outcome} {advice}", Errors = problem.Errors };
+        return Page.Of<NewFreezePage>(model, problem.Status);
     }
 
     private static async Task<NewFreezeModel> ModelOfAsync(FreezeForm form, NamedPolicyService policies) =>

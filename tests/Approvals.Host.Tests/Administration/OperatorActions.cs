@@ -95,6 +95,15 @@ internal sealed partial class OperatorActions(LocalSite site, BrowserClient brow
             "POST /approvals/{id}/exempt", "request.exempted",
             async s => await s.FormAsync($"/approvals/{await s.AskAsync()}/exempt", Asked, Confirmed)),
         Protected("POST /freezes/{id}/lift", "freeze.lifted", async s => await s.FormAsync($"/freezes/{await s.FindFreezeAsync()}/lift")),
+        NeverDelayed("POST /api/freeze-schedules", "freeze.scheduled freeze.started", s => s.CreateSchedulesAsync("schedule", "weekly")),
+        Protected(
+            "DELETE /api/freeze-schedules/{id}", "freeze.schedule-removed freeze.lifted",
+            s => s.ApiAsync(HttpMethod.Delete, $"/api/freeze-schedules/{s.Ids["schedule"]}"))
+            with { Proposed = ["freeze.schedule-removed"] },
+        Protected(
+            "POST /freezes/schedules/{id}/remove", "freeze.schedule-removed freeze.lifted",
+            s => s.FormAsync($"/freezes/schedules/{s.Ids["weekly"]}/remove"))
+            with { Proposed = ["freeze.schedule-removed"] },
         Protected(
             "POST /api/approvals/{id}/replace", "request.approver-replaced",
             async s => await s.PostAsync($"/api/approvals/{await s.AskAsync()}/replace", new { from = Ann[0], to = "user:new" })),
@@ -176,6 +185,19 @@ internal sealed partial class OperatorActions(LocalSite site, BrowserClient brow
     {
         var response = await PostAsync("/api/freezes", Reason);
         Ids["freeze"] = response.Json.GetProperty("id").GetString()!;
+        return response;
+    }
+
+    private async Task<BrowserResponse> CreateSchedulesAsync(params string[] reasons)
+    {
+        BrowserResponse response = null!;
+        object[] weekly = [new { from = "fri 16:00", until = "mon 08:00" }];
+        foreach (var reason in reasons)
+        {
+            response = await PostAsync("/api/freeze-schedules", new { reason, timeZone = "UTC", weekly });
+            Ids[reason] = response.Json.GetProperty("id").GetString()!;
+        }
+
         return response;
     }
 

@@ -104,6 +104,9 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
         // The freeze is planned, because a current one would hold the requests of later rows.
         ["POST /api/freezes"] = """{"reason":"incident","from":"2090-12-24T00:00:00Z"}""",
         ["DELETE /api/freezes/{id}"] = null,
+        // The schedule is incomplete, because a valid one would hold the requests of later rows at some time of the week.
+        ["POST /api/freeze-schedules"] = """{"reason":"weekend"}""",
+        ["DELETE /api/freeze-schedules/{id}"] = null,
         ["DELETE /api/keys/{id}"] = null,
         ["POST /api/agents/{name}/stop"] = null,
         ["POST /api/hooks/{**agent}"] = """{"hook_event_name":"Stop"}""",
@@ -160,6 +163,7 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
         ["POST /cluster/drain"] = "node=unknown",
         ["POST /freezes"] = "reason=Holiday&from=2090-12-24T00:00&fromZone=UTC",
         ["POST /freezes/{id}/lift"] = "",
+        ["POST /freezes/schedules/{id}/remove"] = "",
         ["POST /keys"] = "name=worker&roles=requester&days=30",
         ["POST /keys/{id}/revoke"] = "",
         ["POST /agents/{name}/stop"] = "confirmed=yes",

@@ -211,6 +211,10 @@ public sealed class DescriptionTests(SqliteServices services) : IClassFixture<Sq
         await Call(200, Root, "GET /api/freezes/{id}/releases", freeze);
         await before();
         (await service.SendAsync(Root, HttpMethod.Delete, "/api/freezes/" + freeze)).Expect(204);
+        var schedule = await Call(201, Root, "POST /api/freeze-schedules", body: JsonNode.Parse(Examples.CreateFreezeSchedule)!);
+        await Call(200, Ann, "GET /api/freeze-schedules");
+        await before();
+        (await service.SendAsync(Root, HttpMethod.Delete, "/api/freeze-schedules/" + schedule.String("id"))).Expect(204);
     }
 
     private async Task CallNotificationOperationsAsync(string id)

@@ -11,6 +11,7 @@ namespace Approvals.Host.Tests.EndToEnd;
 public sealed class PreviousReleaseNodeTests
 {
     private static readonly User Ci = User.Of("ci@company.com", ["requester"]);
+    private static readonly User Root = User.Of("root@company.com", ["operator"]);
     private static readonly User Ann = User.Approver("ann@company.com");
     private static readonly string[] Approvers = ["user:ann@company.com"];
 
@@ -34,6 +35,9 @@ public sealed class PreviousReleaseNodeTests
         var refused = await ReleaseAsync();
         refused.ExpectProblem(503, "unavailable");
         refused.String("detail").ShouldContain("older version");
+        object[] weekly = [new { from = "fri 16:00", until = "mon 08:00" }];
+        var schedule = new { reason = "Weekend", timeZone = "UTC", weekly };
+        (await service.PostAsync(Root, "/api/freeze-schedules", schedule)).ExpectProblem(503, "unavailable");
         await Should.ThrowAsync<OlderVersionException>(() => older.ShutOutAsync(NewFeature.OwnRelease, default));
 
         await PostgresServer.ExecuteAsync(database, "DELETE FROM cluster_nodes WHERE id = 'older'");

@@ -28,6 +28,25 @@ public sealed class FreezeRecordTests : IAsyncLifetime
     public Task DisposeAsync() => site.DisposeAsync();
 
     [Fact]
+    public async Task Schedule_is_in_the_evidence_and_stays_in_force_without_its_erased_creator()
+    {
+        await site.InitializeAsync();
+        object[] weekly = [TestFreezes.SpanAround(TimeProvider.System.GetUtcNow())];
+        await site.PostAsync(Olga, "/api/freeze-schedules", new { reason = "Ask olga@example.com", timeZone = "UTC", weekly });
+
+        (await site.TextAsync("summary.html")).ShouldContain("<td>Ask olga@example.com</td><td>All requests</td>");
+        (await GetAsync("/audit")).VisibleText().ShouldContain("Created a freeze schedule");
+        await site.PostAsync(Root, "/api/people/olga@example.com/erase", new { reason = "Left" });
+
+        foreach (var path in (string[])["/api/freeze-schedules", "/api/freezes"])
+        {
+            var listed = (await GetAsync(path)).Text;
+            listed.ShouldContain("\"active\":true");
+            listed.ShouldNotContain("olga");
+        }
+    }
+
+    [Fact]
     public async Task Evidence_lists_the_freeze_and_only_the_requests_that_passed_it()
     {
         await site.InitializeAsync();

@@ -1,4 +1,5 @@
 using Approvals.Application.Cluster;
+using Approvals.Application.Holds;
 using Approvals.Application.Journal;
 using Approvals.Host.Configuration;
 using Approvals.Host.Operations.Commands;
@@ -53,6 +54,23 @@ public sealed class DatabaseAdviceTests : IDisposable
         }
 
         (await DoctorAsync(file)).ShouldContain("version 0.6.0 can no longer start on this database");
+    }
+
+    [Fact]
+    public async Task Doctor_names_the_schedules_that_the_previous_release_would_ignore()
+    {
+        var file = PreparedDatabase.OnSqlite(folder);
+        await using (var storage = new ServiceCollection().AddStorage(new() { ConnectionString = file }).BuildServiceProvider())
+        {
+            var schedule = Testing.TestFreezes.WeeklyAround(TimeProvider.System.GetUtcNow());
+            await storage.GetRequiredService<ISchema>().PrepareAsync(default);
+            await storage.GetRequiredService<IFreezeScheduleStore>().AddAsync(schedule, Testing.TestFreezes.Call, default);
+        }
+
+        var output = await DoctorAsync(file);
+
+        output.ShouldContain("version 0.6.0 can start on this database, but would ignore some of its data");
+        output.ShouldContain("which loses: Freeze schedules (1)");
     }
 
     [Fact]

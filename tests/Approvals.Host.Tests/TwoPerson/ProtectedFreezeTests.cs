@@ -32,6 +32,20 @@ public sealed class ProtectedFreezeTests(AdminSite admin) : IClassFixture<AdminS
         (await StatusOfAsync(other)).ShouldBe("approved");
     }
 
+    [Fact]
+    public async Task Schedule_applies_immediately_but_its_removal_needs_a_second_person()
+    {
+        object[] weekly = [TestFreezes.SpanAround(TimeProvider.System.GetUtcNow())];
+        var approval = await admin.ApproveAsync(await AskAsync(), Olga);
+        var created = await admin.PostAsync(Olga, "/api/freeze-schedules", new { reason = "Weekend", timeZone = "UTC", weekly });
+        var removal = await admin.Site.CallAsync(Olga, HttpMethod.Delete, $"/api/freeze-schedules/{created.Json.GetProperty("id")}");
+
+        (await StatusOfAsync(approval)).ShouldBe("pending");
+        (await admin.ReadAsync(RequestOf(removal))).GetProperty("title").GetString().ShouldBe("Remove the freeze schedule: Weekend");
+        await admin.ApproveAndApplyAsync(removal);
+        (await StatusOfAsync(approval)).ShouldBe("approved");
+    }
+
     private async Task<string> AskAsync() =>
         "/api/approvals/" + (await admin.PostAsync(Ci, "/api/approvals", new { title = "Deploy" })).Json.GetProperty("id").GetString();
 

@@ -88,7 +88,10 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
             INSERT INTO server_availability VALUES (1, 25);
             INSERT INTO incomplete_restores VALUES ('h', 26, 0, 1, 0);
             INSERT INTO freezes
-              VALUES ('0199aaaa-0001-7000-8000-000000000016', 29, 'Incident', NULL, '["hotfix"]', 29, NULL, 'user:op', 29, 30);
+              VALUES ('0199aaaa-0001-7000-8000-000000000016', 29, 'Incident', NULL, '["hotfix"]', 29, NULL, 'user:op', 29, 30,
+                '0199aaaa-0001-7000-8000-000000000058');
+            INSERT INTO freeze_schedules VALUES ('0199aaaa-0001-7000-8000-000000000058', 'Weekend', '["deploy"]', '[]', 'Europe/Berlin',
+              '["fri 16:00 to mon 08:00"]', 'user:op', 29, 30);
             INSERT INTO ready_requests VALUES ('0199aaaa-0001-7000-8000-000000000017', '0199aaaa-0001-7000-8000-000000000016', NULL, 1);
             INSERT INTO start_groups VALUES ('key', 1, 31, 1, '{}');
             INSERT INTO policy_notice_plans VALUES ('deploy', 2);

@@ -85,6 +85,31 @@ public sealed class SqliteBackupTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Restore_carries_over_a_schedule_without_repeating_its_occurrences()
+    {
+        WriteBackup();
+        var schedule = TestFreezes.WeeklyAround(TimeProvider.System.GetUtcNow());
+        List<(Guid Id, Guid? ScheduleId)> occurrences;
+        await using (var services = await file.OpenAsync())
+        {
+            await services.GetRequiredService<IFreezeScheduleStore>().AddAsync(schedule, TestFreezes.Call, default);
+            occurrences = await FreezesAsync(services);
+        }
+
+        (await RestoreAsync(Backup)).CarryOver.Carried["freeze schedules"].ShouldBe(1);
+
+        await using var restored = await file.OpenAsync();
+        (await restored.GetRequiredService<IFreezeScheduleStore>().ListAsync(default)).ShouldHaveSingleItem().Id.ShouldBe(schedule.Id);
+        (await FreezesAsync(restored)).ShouldBe(occurrences);
+
+        static async Task<List<(Guid Id, Guid? ScheduleId)>> FreezesAsync(IServiceProvider services)
+        {
+            var freezes = await services.GetRequiredService<IFreezeStore>().LoadAsync(default);
+            return [.. freezes.All.Select(freeze => (freeze.Id, freeze.ScheduleId))];
+        }
+    }
+
+    [Fact]
     public async Task Restore_keeps_an_older_approval_superseded_by_a_start_that_the_backup_lacks()
     {
         var now = TimeProvider.System.GetUtcNow();

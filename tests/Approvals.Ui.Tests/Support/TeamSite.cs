@@ -27,6 +27,12 @@ public sealed class TeamSite : BrowserTestSite
     /// <summary>The path of an open invitation.</summary>
     public string Invitation { get; private set; } = "";
 
+    /// <summary>The path of a freeze schedule that is not in force.</summary>
+    public string Schedule { get; private set; } = "";
+
+    /// <summary>The path of the page that lifts the schedule's next occurrence.</summary>
+    public string OccurrenceLift { get; private set; } = "";
+
     public override async Task InitializeAsync()
     {
         await base.InitializeAsync();
@@ -34,6 +40,7 @@ public sealed class TeamSite : BrowserTestSite
         await AddWorstCasePolicyAsync();
         await AddWorstCaseRequestsAsync();
         await AddWorkloadRequestAsync();
+        await AddScheduleAsync();
         for (var number = 1; number <= 30; number++)
             await AddListRowsAsync(number);
     }
@@ -66,6 +73,15 @@ public sealed class TeamSite : BrowserTestSite
         var body = new { title = "Apply the plan", approvers = Approvers, context };
         var created = await SendAsync(HttpMethod.Post, First.Url + "/api/approvals", issuer.Token(claims), body);
         WorkloadRequestId = JsonElement.Parse(created).GetProperty("id").GetString()!;
+    }
+
+    private async Task AddScheduleAsync()
+    {
+        object[] weekly = [TestFreezes.SpanAround(TimeProvider.System.GetUtcNow().AddDays(3))];
+        var body = new { reason = new string('W', 200), policies = (string[])[Policy], timeZone = "America/Argentina/Salta", weekly };
+        var schedule = await OperateAsync("/api/freeze-schedules", body);
+        Schedule = $"/freezes/schedules/{schedule.GetProperty("id")}";
+        OccurrenceLift = $"/freezes/{schedule.GetProperty("next").GetProperty("id")}/lift";
     }
 
     private async Task AddListRowsAsync(int number)

@@ -18,11 +18,52 @@ FreezeView:
     from: The time at which the freeze takes effect.
     until: The time at which the freeze expires. Null if the freeze lasts until an operator lifts it.
     createdBy: The operator who started or planned the freeze.
+    scheduleId: The ID of the schedule that planned the freeze. Null for a freeze that does not repeat.
 
 FreezeList:
   description: A list of freezes.
   fields:
     items: The current and planned freezes.
+
+FreezeScheduleSpec:
+  description: The parameters for a [freeze that repeats every week](../rules/freezes.md#freeze-every-weekend).
+  fields:
+    reason: The explanation that everyone sees in a banner, up to 500 characters.
+    policies: The names of 1 to 200 policies whose requests to hold. If omitted, the schedule covers all requests, subject to `except`.
+    except: The names of up to 200 policies whose requests are not held. Cannot be combined with `policies`.
+    timeZone: >-
+      The IANA time zone of `weekly`, such as `Europe/Berlin`. If a clock change skips or repeats a time, the longer freeze applies.
+    weekly: The 1 to 14 parts of the week to freeze. Spans that overlap or adjoin become one freeze.
+
+WeeklySpanSpec:
+  description: A part of every week. It can cross the end of the week.
+  fields:
+    from: The day and local time at which the freeze takes effect, such as `fri 16:00`.
+    until: The day and local time at which the freeze expires, such as `mon 08:00`. Must differ from `from`.
+
+FreezeScheduleView:
+  description: A weekly schedule. The server stores its occurrences as ordinary freezes, at least eight weeks ahead.
+  fields:
+    id: The ID that you use to remove the schedule.
+    reason: The explanation that everyone sees in a banner.
+    policies: The names of the policies whose requests are held. If null, the schedule covers all requests, subject to `except`.
+    except: The names of the policies whose requests are not held.
+    timeZone: The IANA time zone of `weekly`.
+    weekly: The parts of the week that are frozen.
+    next: The current occurrence, or else the next one. Null if all planned occurrences were lifted.
+    warnings: Messages about covered policies whose `validForMs` is too short for a request to outlast a freeze. Only operators get them.
+    createdBy: The operator who created the schedule.
+
+WeeklySpanView:
+  description: A part of every week that is frozen.
+  fields:
+    from: The day and local time at which the freeze takes effect, such as `fri 16:00`.
+    until: The day and local time at which the freeze expires, such as `mon 08:00`.
+
+FreezeScheduleList:
+  description: A list of freeze schedules.
+  fields:
+    items: The schedules, oldest first.
 
 ReleaseList:
   description: A preview of the requests that lifting a freeze would release.

@@ -11,7 +11,9 @@ internal static class RollbackCheck
     {
         if (await RollbackPlan.ReadAsync(storage, RollbackPlan.PreviousSchema, cancellationToken) is not { } plan)
             return Finding.Ok(Part, $"version {RollbackPlan.PreviousRelease} can start on this database") with { Code = Part };
-        var text = $"version {RollbackPlan.PreviousRelease} can no longer start on this database";
+        var text = plan.IsRequired
+            ? $"version {RollbackPlan.PreviousRelease} can no longer start on this database"
+            : $"version {RollbackPlan.PreviousRelease} can start on this database, but would ignore some of its data";
         return Finding.Warning(Part, text, plan.Instructions()) with { Code = Part };
     }
 }

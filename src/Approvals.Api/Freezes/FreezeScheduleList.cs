@@ -1,0 +1,3 @@
+namespace Approvals.Api.Freezes;
+
+public sealed record FreezeScheduleList(IReadOnlyList<FreezeScheduleView> Items);

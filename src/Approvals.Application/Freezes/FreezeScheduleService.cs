@@ -1,0 +1,93 @@
+using Approvals.Application.AdminLog;
+using Approvals.Application.Cluster;
+using Approvals.Application.Holds;
+using Approvals.Application.NamedPolicies;
+using Approvals.Application.Protection;
+using Approvals.Application.Timers;
+using Approvals.Domain;
+using Approvals.Domain.Holds;
+using Approvals.Domain.Principals;
+using Approvals.Domain.Requests;
+using Approvals.Facts.Summary;
+
+namespace Approvals.Application.Freezes;
+
+/// <summary>Creates, lists and removes freeze schedules. A removal is protected like a lift.</summary>
+public sealed class FreezeScheduleService(
+    IFreezeScheduleStore store, FreezeService freezes, FreezeCache cache, ICurrentPolicies policies, IProtectedCalls protectedCalls,
+    IOlderVersions olderVersions, DatabaseClock clock)
+{
+    private static readonly Refusal NotAnOperator = new(RefusalCode.Forbidden, "Only operators can create or remove a freeze schedule.");
+
+    private static readonly Refusal NotFound = new(RefusalCode.NotFound, "There is no freeze schedule with this ID.");
+
+    public async Task<IReadOnlyList<ListedSchedule>> ListAsync(Caller caller, CancellationToken cancellationToken) =>
+        await DescribeAsync(await store.ListAsync(cancellationToken), caller, cancellationToken);
+
+    /// <exception cref="OlderVersionException">A node of version 0.6.0 is running.</exception>
+    public async Task<ScheduleResult> CreateAsync(
+        FreezeScheduleSpec spec, Caller caller, IdempotencyKey? key, CancellationToken cancellationToken)
+    {
+        if (!caller.Is(Roles.Operator))
+            return Refuse(NotAnOperator);
+
+        var call = AdminCall.Of(caller);
+        var errors = new ValidationErrors();
+        var schedule = spec.Read(FreezeCreation.IdFor(key), call.Actor, clock.RequireNow(), errors);
+        await FreezeCreation.CheckPoliciesAsync(schedule, policies, errors);
+        if (schedule is null || errors.Any)
+            return Refuse(Refusal.Invalid(errors.ToErrors()));
+
+        await RequireUpgradedNodesAsync(cancellationToken);
+        var (stored, isNew) = await store.AddAsync(schedule, call, cancellationToken);
+        if (!isNew && !IsRetry(schedule, stored))
+            return Refuse(Refusal.KeyReused);
+
+        var listed = await DescribeAsync([stored], caller, cancellationToken);
+        return new ScheduleResult(listed[0], null, isNew);
+    }
+
+    /// <returns>Null if the schedule was removed, by this call or an earlier one.</returns>
+    /// <exception cref="OlderVersionException">The removal needs approval, and a node of version 0.6.0 is running.</exception>
+    public async Task<Refusal?> RemoveAsync(Guid id, Caller caller, CancellationToken cancellationToken)
+    {
+        if (!caller.Is(Roles.Operator))
+            return NotAnOperator;
+        if (protectedCalls.IsEnabled)
+            await RequireUpgradedNodesAsync(cancellationToken);
+
+        var removal = new ProtectedCall.RemoveFreezeSchedule(id);
+        var exists = await protectedCalls.RunAsync(
+            caller, removal, call => store.RemoveAsync(id, call, cancellationToken), cancellationToken);
+        await cache.ReadAsync(cancellationToken);
+        return exists ? null : NotFound;
+    }
+
+    private static ScheduleResult Refuse(Refusal refusal) => new(null, refusal, Changed: false);
+
+    private static bool IsRetry(FreezeSchedule sent, FreezeSchedule stored) =>
+        sent.HasSameReasonAndScope(stored) && sent.TimeZone == stored.TimeZone && sent.Weekly.SequenceEqual(stored.Weekly);
+
+    private async Task RequireUpgradedNodesAsync(CancellationToken cancellationToken)
+    {
+        if (await olderVersions.IsOneRunningAsync(NewFeature.FreezeSchedules, cancellationToken))
+            throw new OlderVersionException();
+    }
+
+    private async Task<IReadOnlyList<ListedSchedule>> DescribeAsync(
+        IReadOnlyList<FreezeSchedule> schedules, Caller caller, CancellationToken cancellationToken)
+    {
+        if (schedules.Count == 0)
+            return [];
+
+        var open = await freezes.ListAsync(cancellationToken);
+        var known = await policies.CurrentAsync();
+        return [.. schedules.Select(Describe)];
+
+        ListedSchedule Describe(FreezeSchedule schedule)
+        {
+            var warnings = caller.Is(Roles.Operator) ? ScheduleWarnings.Of(schedule, known) : [];
+            return new ListedSchedule(schedule, [.. open.Where(freeze => freeze.ScheduleId == schedule.Id)], warnings);
+        }
+    }
+}

@@ -1,0 +1,8 @@
+using Approvals.Storage.Tests.Support;
+
+namespace Approvals.Storage.Tests.Contract;
+
+public sealed class SqliteFreezeScheduleTests : FreezeScheduleContract
+{
+    protected override Task<Database> NewDatabaseAsync() => SqliteFile.WithSchemaAsync();
+}
