@@ -36,6 +36,31 @@ public sealed class FreezeServerTests(RealService service) : IClassFixture<RealS
     }
 
     [Fact]
+    public async Task Operator_schedules_a_freeze_lifts_one_occurrence_and_removes_the_schedule()
+    {
+        var (from, until) = TestFreezes.SpanAround(TimeProvider.System.GetUtcNow());
+        var schedule = await IdOfAsync(
+            Operator, "freeze", "schedule", "--reason", "Weekend", "--from", from!, "--until", until!, "--time-zone", "UTC");
+        var feature = await IdOfAsync(Requester, "request", "--title", "Feature");
+        await OutputOfAsync(Operator, "approve", feature);
+
+        (await OutputOfAsync(Requester, "freeze", "schedule", "list")).ShouldContain("active now");
+        (await RowsAsync("--all")).Length.ShouldBeGreaterThan(8);
+        var current = (await RowsAsync()).ShouldHaveSingleItem();
+        current.ShouldContain("active (weekly)");
+        (await OutputOfAsync(Operator, "freeze", "schedule", "remove", schedule, "--dry-run")).ShouldContain("Feature");
+        await OutputOfAsync(Operator, "freeze", "lift", current[..8]);
+        await OutputOfAsync(Requester, "wait", feature);
+        (await RowsAsync()).ShouldHaveSingleItem().ShouldContain("planned (weekly)");
+        await OutputOfAsync(Operator, "freeze", "schedule", "remove", schedule[^8..]);
+        (await RowsAsync("--all")).ShouldBeEmpty();
+
+        async Task<string[]> RowsAsync(params string[] options) => Array.FindAll(
+            (await OutputOfAsync(Requester, ["freeze", "list", .. options])).Split('\n'),
+            row => row.Contains("Weekend", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task Show_calls_an_approval_neither_pending_in_a_freeze_nor_revoked_after_its_erasure()
     {
         var id = await IdOfAsync(Requester, "request", "--title", "Finished");

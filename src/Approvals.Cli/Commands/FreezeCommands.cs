@@ -4,8 +4,6 @@ using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
 using Approvals.Cli.Service;
 using Approvals.Client;
-using Approvals.Common.Text;
-using Spectre.Console;
 
 namespace Approvals.Cli.Commands;
 
@@ -13,48 +11,47 @@ namespace Approvals.Cli.Commands;
 internal static class FreezeCommands
 {
     private const string Route = "api/freezes";
-    private const string HowToStop = "To stop one, run 'approvals cancel ID' or 'approvals revoke ID --reason TEXT', as its row says.";
 
     public static Command Build(Session session) => new("freeze", "Hold requests during an incident or a holiday.")
     {
-        Start(session), List(session), Lift(session), Exempt(session),
+        Start(session), FreezeScheduleCommands.Build(session), List(session), Lift(session), Exempt(session),
     };
 
     private static Command Start(Session session)
     {
-        var reason = ReasonOption("The reason, which everyone sees.");
-        var policies = PolicyOption("--policy", "Freeze only this policy. Can be repeated. Default: all requests.");
-        var except = PolicyOption("--except", "Freeze all requests except those under this policy. Can be repeated.");
+        var options = new FreezeOptions();
         var from = Times.ExactOption("--from", "When the freeze begins. Default: immediately.");
         var until = Times.ExactOption("--until", "When the freeze ends. Default: when it is lifted.");
-        var command = new Command("start", "Start or plan a freeze. Requires the operator role.") { reason, policies, except, from, until };
+        var command = new Command("start", "Start or plan a freeze. Requires the operator role.")
+        {
+            options.Reason, options.Policies, options.Except, from, until,
+        };
         command.SetAction(async (parsed, cancellationToken) =>
         {
-            var body = new FreezeBody(
-                parsed.GetValue(reason)!, NamesIn(policies), NamesIn(except), parsed.GetValue(from), parsed.GetValue(until));
-            if (body.Policies is not null && body.Except is not null)
-                throw new UsageException("Use either --policy or --except, not both.");
+            var (policies, except) = options.ScopeIn(parsed);
+            var body = new FreezeBody(parsed.GetValue(options.Reason)!, policies, except, parsed.GetValue(from), parsed.GetValue(until));
             var api = session.Api(parsed);
             var freeze = await api.PostAsync(Route, body, AnswerJson.Default.FreezeBody, AnswerJson.Default.Freeze, cancellationToken);
-            session.Print(parsed, TableOf([freeze]));
+            session.Print(parsed, FreezeTables.Of([freeze]));
             session.Terminal.Tell($"To lift the freeze, run: approvals freeze lift {freeze.Id}");
             return ExitCodes.Ok;
-
-            string[]? NamesIn(Option<string[]> option) => parsed.GetValue(option) is { Length: > 0 } names ? names : null;
         });
         return command;
     }
 
     private static Command List(Session session)
     {
-        var command = new Command("list", "List current and planned freezes.");
+        var all = new Option<bool>("--all") { Description = "Also list the later occurrences of weekly schedules." };
+        var command = new Command("list", "List current and planned freezes, with one occurrence of each schedule.") { all };
         command.SetAction(async (parsed, cancellationToken) =>
         {
-            var freezes = await session.Api(parsed).GetAsync(Route, AnswerJson.Default.FreezeList, cancellationToken);
-            if (freezes.Items.Count == 0)
+            var freezes = (await session.Api(parsed).GetAsync(Route, AnswerJson.Default.FreezeList, cancellationToken)).Items;
+            // The server lists the earliest freeze first.
+            var shown = parsed.GetValue(all) ? freezes : freezes.DistinctBy(freeze => freeze.ScheduleId ?? freeze.Id);
+            if (freezes.Count == 0)
                 session.Confirm(parsed, "There are no current or planned freezes.");
             else
-                session.Print(parsed, TableOf(freezes.Items));
+                session.Print(parsed, FreezeTables.Of(shown));
             return ExitCodes.Ok;
         });
         return command;
@@ -63,27 +60,18 @@ internal static class FreezeCommands
     private static Command Lift(Session session)
     {
         var target = new Argument<string>("ID") { Description = "The freeze ID, as shown by 'approvals freeze list'." };
-        var dryRun = new Option<bool>("--dry-run") { Description = "List the requests without lifting the freeze." };
-        var yes = new Option<bool>("--yes") { Description = "Do not ask for confirmation in a terminal." };
+        var confirmation = new LiftConfirmation(session);
         var command = new Command("lift", "List the requests that will be released, and lift a freeze. Requires the operator role.")
         {
-            target, dryRun, yes, AdminApproval.WaitOption(),
+            target, confirmation.DryRun, confirmation.Yes, AdminApproval.WaitOption(),
         };
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var api = session.ProtectedApi(parsed);
             var id = await ShortId.ResolveAsync(parsed.GetValue(target)!, ListAsync, "freeze", "approvals freeze list");
-            var releases = await api.GetAsync($"{Route}/{id:D}/releases", AnswerJson.Default.FreezeReleases, cancellationToken);
-            PrintReleases(session, parsed, releases);
-            session.Terminal.Tell(HiddenCharacters.MarkLine(releases.Note));
-            if (parsed.GetValue(dryRun))
+            await confirmation.ShowAndAskAsync(parsed, api, id, cancellationToken);
+            if (parsed.GetValue(confirmation.DryRun))
                 return ExitCodes.Ok;
-            if (releases.Total > 0 && !parsed.GetValue(yes) && session.Terminal.CanAsk)
-            {
-                var answer = await session.Terminal.AskAsync("Lift the freeze? [y/N]", cancellationToken);
-                if (answer?.Trim().ToUpperInvariant() is not ("Y" or "YES"))
-                    throw new NotAppliedException(ExitCodes.Error, "The freeze was not lifted.");
-            }
 
             await api.DeleteAsync($"{Route}/{id:D}", cancellationToken);
             session.Terminal.Tell("Freeze lifted.");
@@ -98,7 +86,12 @@ internal static class FreezeCommands
     private static Command Exempt(Session session)
     {
         var target = ApprovalId.Argument();
-        var reason = ReasonOption("The reason, which is recorded on the request.");
+        var reason = new Option<string>("--reason")
+        {
+            Description = "The reason, which is recorded on the request.",
+            HelpName = "TEXT",
+            Required = true,
+        };
         var command = new Command("exempt", "Exempt a request from current freezes. It still needs its votes. Requires the operator role.")
         {
             target, reason, AdminApproval.WaitOption(),
@@ -127,7 +120,7 @@ internal static class FreezeCommands
                 continue;
             session.Terminal.Tell("Warning: These older requests can start after this one when the freeze ends, and may undo it:");
             session.Terminal.Tell(ApprovalView.Releases(older));
-            session.Terminal.Tell(HowToStop);
+            session.Terminal.Tell(LiftConfirmation.HowToStop);
         }
     }
 
@@ -146,51 +139,4 @@ internal static class FreezeCommands
             return [.. held.Items.Where(item => item.CreatedAt < hotfix.CreatedAt && item.Policy?.Name == hotfix.Policy?.Name)];
         }
     }
-
-    private static void PrintReleases(Session session, ParseResult parsed, FreezeReleases releases)
-    {
-        if (releases.Total == 0)
-        {
-            session.Confirm(parsed, "No request was found that waits for this freeze.");
-            return;
-        }
-
-        session.Terminal.Tell("Lifting this freeze releases these requests:");
-        session.Print(parsed, ApprovalView.Releases(releases.Items));
-        if (releases.Total > releases.Items.Count)
-            session.Terminal.Tell($"Showing {releases.Items.Count} of {releases.Total} requests.");
-        foreach (var (item, notices) in releases.Items.Zip(releases.Notices))
-        {
-            foreach (var notice in notices)
-                session.Terminal.Tell($"Warning for {ShortId.Of(item.Id)}: {HiddenCharacters.MarkLine(notice)}");
-        }
-
-        session.Terminal.Tell(HowToStop);
-    }
-
-    private static Table TableOf(IEnumerable<Freeze> freezes)
-    {
-        var table = Format.Table("Id", "State", "Covers", "From", "Until", "Reason");
-        foreach (var freeze in freezes)
-        {
-            table.AddRow(
-                Format.Id(freeze.Id), Format.Line(freeze.Active ? "active" : "planned"), Format.Cell(ScopeOf(freeze)),
-                Format.Cell(Format.Time(freeze.From)), Format.Cell(Format.Time(freeze.Until) ?? "no end"), Format.Cell(freeze.Reason));
-        }
-
-        return table;
-    }
-
-    private static string ScopeOf(Freeze freeze)
-    {
-        if (freeze.Policies is not null)
-            return string.Join(", ", freeze.Policies);
-        return freeze.Except is { Length: > 0 } except ? $"all except {string.Join(", ", except)}" : "all requests";
-    }
-
-    private static Option<string> ReasonOption(string description) =>
-        new("--reason") { Description = description, HelpName = "TEXT", Required = true };
-
-    private static Option<string[]> PolicyOption(string name, string description) =>
-        new(name) { Description = description, HelpName = "NAME" };
 }

@@ -26,6 +26,8 @@ namespace Approvals.Cli.Service;
 [JsonSerializable(typeof(FreezeBody))]
 [JsonSerializable(typeof(FreezeList))]
 [JsonSerializable(typeof(FreezeReleases))]
+[JsonSerializable(typeof(FreezeScheduleBody))]
+[JsonSerializable(typeof(FreezeScheduleList))]
 [JsonSerializable(typeof(KeyBody))]
 [JsonSerializable(typeof(ApiKey))]
 [JsonSerializable(typeof(KeyList))]

@@ -99,6 +99,10 @@ held_id=$(member id)
 check 0 freeze exempt "$held_id" --reason 'Fixes the incident'
 check 0 cancel "$held_id"
 check 0 freeze lift "$freeze_id"
+check 0 freeze schedule --reason Weekend --policy automatic --from 'fri 16:00' --until 'mon 08:00' --time-zone Europe/Berlin
+schedule_id=$(member id)
+check 0 freeze schedule list
+check 0 freeze schedule remove "$schedule_id"
 
 # An agent with a saved key
 VARYING='key|prefix' check 0 key create robot --role requester --expires 90d

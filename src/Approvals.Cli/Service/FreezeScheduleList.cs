@@ -1,0 +1,3 @@
+namespace Approvals.Cli.Service;
+
+internal sealed record FreezeScheduleList(IReadOnlyList<FreezeSchedule> Items);
