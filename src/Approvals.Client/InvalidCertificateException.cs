@@ -15,9 +15,10 @@ internal sealed class InvalidCertificateException(string message, IReadOnlyList<
     /// <exception cref="InvalidCertificateException">The certificate is invalid. Returning false would hide the cause.</exception>
     public static bool Validate(object sender, X509Certificate? certificate, X509Chain? chain, SslPolicyErrors errors)
     {
-        if (errors != SslPolicyErrors.None)
+        var isValid = errors == SslPolicyErrors.None;
+        if (!isValid)
             throw Of(sender, chain, errors);
-        return true;
+        return isValid;
     }
 
     /// <param name="sender">The first argument of the validation callback.</param>

@@ -40,7 +40,7 @@ internal static class RetirementMark
         if (rows is [var mark])
             return mark;
         if (MoveMarkerOf(connection) is { } marker && File.Exists(marker))
-            return new Retirement(File.GetLastWriteTimeUtc(marker), Successor: "");
+            return new Retirement(new DateTimeOffset(File.GetLastWriteTimeUtc(marker)), Successor: "");
         return null;
     }
 

@@ -152,7 +152,7 @@ public sealed partial class MetricsTests(MetricsTests.Node node) : IClassFixture
         .AddStorage(new DatabaseOptions { Provider = DatabaseOptions.Postgres, ConnectionString = connectionString, TimeLimits = limits })
         .BuildServiceProvider();
 
-    private static Task ReadRestoresAsync(ServiceProvider storage, int count) =>
+    private static Task<DateTimeOffset?[]> ReadRestoresAsync(ServiceProvider storage, int count) =>
         Task.WhenAll(Enumerable.Range(0, count).Select(_ => storage.GetRequiredService<IRestores>().FindUnreviewedAsync(default)));
 
     private static async Task<NpgsqlConnection> LockRestoresAsync(string database)

@@ -42,7 +42,7 @@ public sealed class WarmUpTests
 
         var state = await service.Services.GetRequiredService<DryRun>().TimeOutAsync(request, Some.Ann, reader, default);
 
-        state.ShouldBeOfType<Approval.Decided>().Decision.Outcome.ShouldBe(Outcome.Approved);
+        state.ShouldBeOfType<Domain.Approval.Decided>().Decision.Outcome.ShouldBe(Outcome.Approved);
         state.Stage.ShouldBe(1);
         (await service.GetAsync(User.Of("auditor@example.com", ["auditor"]), $"/api/approvals/{state.Id}")).Expect(404);
     }
