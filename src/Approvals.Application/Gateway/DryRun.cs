@@ -1,9 +1,9 @@
 using Approvals.Application.Journal;
-using Approvals.Application.Silence;
 using Approvals.Domain;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Domain.Silence;
 
 namespace Approvals.Application.Gateway;
 
@@ -34,13 +34,14 @@ public sealed class DryRun(IJournal journal, TimeProvider time)
     /// <exception cref="JournalUnavailableException">The database did not answer.</exception>
     /// <exception cref="InvalidOperationException">The database accepted an entry.</exception>
     public async Task<Approval> TimeOutAsync(
-        ApprovalRequest request, Caller voter, ISilenceEvidenceReader reader, CancellationToken cancellationToken)
+        ApprovalRequest request, Caller voter, Func<Approval, CancellationToken, Task<SilenceEvidence>> readEvidence,
+        CancellationToken cancellationToken)
     {
         var id = Guid.CreateVersion7();
         var state = Create(id, request, time.GetUtcNow()).After!;
         while (state is Approval.Pending { Deadline: { } deadline })
         {
-            var stored = await reader.ReadAsync(state, cancellationToken);
+            var stored = await readEvidence(state, cancellationToken);
             var assumed = stored with { People = [voter], AvailableSince = DateTimeOffset.UnixEpoch, MayHaveLostVotes = false };
             var timedOut = Decider.Decide(id, state, new ApprovalCommand.RunDueTimers(), deadline, evidence: assumed);
             await RefuseAsync(JournalEntryFactory.Create(id, state, [timedOut], null), cancellationToken);

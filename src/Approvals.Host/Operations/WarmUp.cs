@@ -99,7 +99,7 @@ public sealed class WarmUp(
             TimeoutAction = TimeoutAction.Approve,
         };
         var reader = scope.ServiceProvider.GetRequiredService<ISilenceEvidenceReader>();
-        await dryRun.TimeOutAsync(request, new Caller(Voter, [], Roles.Approver), reader, cancellationToken);
+        await dryRun.TimeOutAsync(request, new Caller(Voter, [], Roles.Approver), reader.ReadAsync, cancellationToken);
     }
 
     private static ApprovalRequest Validate(IServiceProvider services)

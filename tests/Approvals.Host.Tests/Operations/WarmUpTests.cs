@@ -40,7 +40,7 @@ public sealed class WarmUpTests
         var request = Some.Request(action: TimeoutAction.Approve) with { Stages = [stage, stage with { Name = "second" }] };
         var reader = service.Services.GetRequiredService<ISilenceEvidenceReader>();
 
-        var state = await service.Services.GetRequiredService<DryRun>().TimeOutAsync(request, Some.Ann, reader, default);
+        var state = await service.Services.GetRequiredService<DryRun>().TimeOutAsync(request, Some.Ann, reader.ReadAsync, default);
 
         state.ShouldBeOfType<Domain.Approval.Decided>().Decision.Outcome.ShouldBe(Outcome.Approved);
         state.Stage.ShouldBe(1);

@@ -1,8 +1,7 @@
 using System.Text.RegularExpressions;
 using Approvals.Application.Maintenance;
-using Approvals.Storage.Migrations;
 
-namespace Approvals.Storage.Maintenance;
+namespace Approvals.Storage.Migrations;
 
 /// <summary>Asks PostgreSQL for effective privileges, which include those of columns, group roles and <c>pg_read_all_data</c>.</summary>
 internal sealed partial class PostgresRoles(SqlDatabase database) : IDatabaseRoles
