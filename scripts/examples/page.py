@@ -13,7 +13,7 @@ _FENCE = re.compile(
     r"(?P<indent> *)(?P<fence>```+)(?P<language>\w*)\n(?P<code>.*?)^(?P=indent)(?P=fence)$",
     re.MULTILINE | re.DOTALL)
 _ACTION = re.compile(r"(?P<first>first )?(?P<person>[a-z]+) (?P<verb>approve|reject|delegate|override|revoke|cancel)s(?: (?P<body>\{.*\}))?")
-_CLAUSE = re.compile(r"(?P<name>as|exit|save|paste|needs|tested by|excerpt of|starts) (?P<value>.+)")
+_CLAUSE = re.compile(r"(?P<name>as|exit|save|paste|needs|tested by|excerpt of|starts|olivia saves) (?P<value>.+)")
 
 
 class ExampleError(Exception):

@@ -24,6 +24,8 @@ def follow(page: Path, example: Example, terminal: Terminal, server: Server) -> 
 
 
 def _run(example: Example, terminal: Terminal, server: Server) -> None:
+    if "olivia saves" in example.clauses:
+        server.save_policy()
     for action in example.actions:
         if action.is_first and not server.try_action(action):
             raise ExampleError(f"There is no request that {action.person} can {action.verb}.")

@@ -66,6 +66,9 @@ class Server:
         for policy in self._list("policies"):
             if policy["name"] not in self._demo_policies | {POLICY}:
                 self._call(_OPERATOR, "DELETE", f"policies/{policy['name']}")
+        self.save_policy()
+
+    def save_policy(self) -> None:
         self._call(_OPERATOR, "PUT", f"policies/{POLICY}", json.dumps(POLICY_DOCUMENT))
 
     def token_of(self, name: str) -> str:
