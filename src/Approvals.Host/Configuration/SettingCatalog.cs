@@ -133,7 +133,7 @@ public static class SettingCatalog
                 "50"),
             new("Channels:ApproveWhenTruncated",
                 "Offers Approve in Slack and email even if the message cannot [show "
-                + "everything](../rules/artifacts.md#approve-or-review).", "false"),
+                + "everything](../reference/display.md#approve-or-review).", "false"),
             new("Channels:Groups:NAME:Emails", "The email addresses that receive the group's notifications."),
             new("Channels:Groups:NAME:SlackChannel", "The Slack channel that receives the group's notifications."),
             new("Channels:Groups:NAME:TeamsWebhookUrl", "The Microsoft Teams workflow that receives the group's notifications."),

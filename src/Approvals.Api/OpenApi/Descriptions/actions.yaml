@@ -1,5 +1,5 @@
 StartBody:
-  description: The options for [starting an approved action](../integrate/integrations.md#start-the-action).
+  description: The options for [starting an approved action](../reference/starting.md#start-the-action).
   fields:
     reportsResult: >-
       Whether you will report a result. If true, newer runs in the concurrency group wait until you report it. Defaults to `false`.

@@ -4,7 +4,7 @@ ApprovalView:
     id: The unique ID of the request, a version 7 UUID.
     status: >-
       The recorded outcome, or `pending` before the decision. The value stays `approved` after an expiry or revocation. Only a successful
-      [`start` call](../integrate/integrations.md#start-the-action) permits the action.
+      [`start` call](../reference/starting.md#start-the-action) permits the action.
     effectiveStatus: >-
       The current status, including expiry and revocation. When you retrieve an approval by ID, the value is also `pending` during a freeze,
       and `revoked` if the approval was superseded or erased. A used approval can still be `approved`, so only a successful `start` call
@@ -82,7 +82,7 @@ ApprovalView:
       The time of the [incomplete restore](../operate/restore.md#incomplete-restores) that invalidated this approval. Absent if there was
       none.
     concurrency: >-
-      The value that places the request in a [concurrency group](../integrate/integrations.md#deploy-in-order), such as `shop-production`.
+      The value that places the request in a [concurrency group](../rules/one-at-a-time.md), such as `shop-production`.
       Null if there is none.
     supersededBy: >-
       The ID of a newer request in the concurrency group that started while this request was pending or unclaimed. Absent if there is none, and
