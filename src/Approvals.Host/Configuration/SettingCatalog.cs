@@ -55,7 +55,7 @@ public static class SettingCatalog
             new("Auth:ApiKeys:N:Roles", "The key's roles: any of `requester`, `approver`, `auditor` and `operator`."),
             new("Auth:ApiKeys:N:Groups", "The groups that the service belongs to."),
             new("Auth:ApiKeys:N:Embeds",
-                "Allows the key to create tokens for [embedded cards](../integrate/client.md#embed-approvals-in-your-application) on "
+                "Allows the key to create tokens for [embedded cards](../../samples/embed/README.md) on "
                 + "behalf of users.", "false"),
             new("Auth:Workloads:N:Issuer",
                 "The exact issuer (`iss`) of the [tokens of a CI job or pod](../integrate/authenticate-ci.md). Required."),
