@@ -30,6 +30,21 @@ public sealed class RegistrationTests : IAsyncLifetime
         sent.Headers["Tag"].ShouldBe("7");
     }
 
+    /// <summary>The .NET guide prints this registration.</summary>
+    [Fact]
+    public async Task Registration_of_the_manual_provides_the_interface()
+    {
+        var services = new ServiceCollection();
+        var configuration = new Dictionary<string, string>(StringComparer.Ordinal) { ["Approvals:ApiKey"] = "ak_test" };
+        services.AddApprovalsClient(options =>
+        {
+            options.Address = new Uri("https://approvals.example.com");
+            options.ApiKey = configuration["Approvals:ApiKey"];
+        });
+        await using var provider = services.BuildServiceProvider();
+        provider.GetRequiredService<IApprovalsClient>().ShouldBeOfType<ApprovalsClient>();
+    }
+
     [Theory]
     [InlineData(null)]
     [InlineData("ftp://approvals.example.com")]

@@ -21,29 +21,24 @@ public sealed class ClientInstallationTests(LiveService service)
             var settings = Directory.CreateDirectory(Path.Combine(folder, ".nuget/NuGet")).FullName;
             var feed = Environment.GetEnvironmentVariable("NUGET_PACKAGES") ?? Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget/packages");
             await File.WriteAllTextAsync(Path.Combine(settings, "NuGet.Config"), $"""<configuration><packageSources><add key="nuget.org" value="{feed}" /></packageSources></configuration>""");
-            var program = blocks[5]["csharp\n".Length..].Replace("group:security", "group:ops", StringComparison.Ordinal);
-            await File.WriteAllTextAsync(Path.Combine(folder, "Program.cs"), program);
-            // The package goes elsewhere than into the checkout, which is built already. A restore would make its next build look for packages in this folder.
-            var inCheckout = blocks[1].Replace("-o packages", $"--no-restore -o {folder}/packages", StringComparison.Ordinal).Replace("$PWD", folder, StringComparison.Ordinal);
+            await File.WriteAllTextAsync(Path.Combine(folder, "Program.cs"), blocks[3]["csharp\n".Length..]);
+            await service.PutPolicyAsync("production-deploy", new { approvers = new[] { "group:ops" } });
+            // The checkout is built already. A restore would make its next build look for packages in this folder.
             var script = $"""
                 set -e
                 cd '{LiveService.Root}'
-                export NoBuild=true
-                {inCheckout}
-                unset NoBuild
-                mkdir '{folder}/project'
-                cd '{folder}/project'
-                dotnet new console
-                {blocks[3]}
-                cp ../Program.cs .
-                dotnet build -o ../built
+                NoBuild=true dotnet pack src/Approvals.Client -c Release --no-restore -o '{folder}/packages'
+                cd '{folder}/packages'
+                {blocks[1]["sh\n".Length..]}
+                cp '{folder}/Program.cs' .
+                dotnet build -o '{folder}/built'
                 """;
             // The servers that a build leaves behind would hold its output open.
             await using var build = Sample.Start(
                 service, "bash", ["-c", script], ("HOME", folder), ("DOTNET_CLI_HOME", folder), ("NUGET_PACKAGES", Path.Combine(folder, "cache")), ("DOTNET_CLI_TELEMETRY_OPTOUT", "1"),
                 ("DOTNET_NOLOGO", "1"), ("MSBUILDDISABLENODEREUSE", "1"), ("UseSharedCompilation", "false"));
             (await build.ExitAsync(within: TimeSpan.FromMinutes(10))).ShouldBe(0, build.Output);
-            await using var run = Sample.StartIn(folder, service, "dotnet", [Path.Combine(folder, "built/project.dll")]);
+            await using var run = Sample.StartIn(folder, service, "dotnet", [Path.Combine(folder, "built/deployer.dll")]);
             var id = (await run.AskedAsync())[0];
             await service.ApproveAsync("Deploy build 4711");
             (await run.ExitAsync()).ShouldBe(0, run.Output);

@@ -26,6 +26,7 @@ public sealed class DotNetReadmeTests(LiveService service)
     [Fact]
     public async Task First_example_deploys_fails_waits_for_another_run_and_stops_after_a_rejection()
     {
+        await service.PutPolicyAsync("production-deploy", new { approvers = new[] { "group:security" } });
         using var program = await DotNetProgram.CompileAsync(service, Examples[0]);
         var target = Path.Combine(program.Folder, "deployed.txt");
 
@@ -38,6 +39,7 @@ public sealed class DotNetReadmeTests(LiveService service)
     [Fact]
     public async Task Signal_cancels_the_action_of_a_program_without_a_token_and_ends_it_after_the_report()
     {
+        await service.PutPolicyAsync("production-deploy", new { approvers = new[] { "group:security" } });
         var endless = Examples[0]
             .Replace("""File.WriteAllTextAsync("deployed.txt", "4711", """, "Task.Delay(Timeout.Infinite, ", StringComparison.Ordinal)
             .Replace("deploy-4711", "endless", StringComparison.Ordinal);

@@ -31,6 +31,7 @@ public sealed class TypeScriptFirstExampleTests(LiveService service) : IDisposab
     [Fact]
     public async Task Example_compiles_with_the_defaults_and_handles_approval_rejection_failure_and_two_runs()
     {
+        await service.PutPolicyAsync("production-deploy", new { approvers = new[] { "group:security" } });
         await InstallAsync();
         await ApprovedRunActsAsync();
         await RejectedRunPrintsOneLineAsync();

@@ -33,10 +33,7 @@ exit "$code"
 
 
 def first_example() -> str:
-    block = README.read_text("utf-8").split("```")[1]
-    language, _, code = block.partition("\n")
-    assert language == "python"
-    return code
+    return README.read_text("utf-8").split("```python\n")[1].split("```")[0]
 
 
 class Run:
@@ -58,7 +55,12 @@ class Run:
         )
         test.addCleanup(self._process.__exit__, None, None, None)
         test.addCleanup(self._process.kill)
-        self.id = self.next_line().rpartition("/")[2]
+        line = self.next_line()
+        if "initiator=" in code:
+            # The first line says who is excluded from voting.
+            test.assertIn("bob@example.com", line)
+            line = self.next_line()
+        self.id = line.rpartition("/")[2]
 
     def next_line(self) -> str:
         assert self._process.stderr is not None

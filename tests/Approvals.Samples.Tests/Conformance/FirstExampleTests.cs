@@ -25,7 +25,7 @@ public sealed class FirstExampleTests(ConformanceServer server)
 
     [Theory]
     [InlineData("bash", "bash", "Approved")]
-    [InlineData("python", Sample.Python, "Deploying")]
+    [InlineData("python", Sample.Python, "Approved")]
     public Task Python_example_run_three_times_with_one_vote_acts_once(string language, string interpreter, string action) =>
         ScenarioScript.RunThreeTimesAsync(server, new Example([interpreter, "-c", FirstBlockOf(PythonPage, language)], action));
 
