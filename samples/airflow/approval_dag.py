@@ -22,7 +22,7 @@ def deploy_with_approval():
     # One task asks and deploys, because "Clear" repeats a task without those before it.
     ApprovalOperator(
         task_id="deploy",
-        request=CreateApproval("Deploy {{ run_id }}", approvers=["group:ops"]),
+        request=CreateApproval("Deploy {{ run_id }}", approvers=["group:security"]),
         python_callable=deploy,
     )
 

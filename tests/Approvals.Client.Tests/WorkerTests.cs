@@ -15,7 +15,7 @@ public sealed class WorkerTests(ServiceProcess service, ITestOutputHelper output
     {
         var root = ServiceProcess.Metadata("Root");
         var program = (await File.ReadAllTextAsync(Path.Combine(root, "tests", "Approvals.Client.Tests", "Worker.cs"))).Trim();
-        (await File.ReadAllTextAsync(Path.Combine(root, "docs/integrate/client.md"))).ShouldContain("```csharp\n" + program + "\n```");
+        (await File.ReadAllTextAsync(Path.Combine(root, "docs/integrate/workflows.md"))).ShouldContain("```csharp\n" + program + "\n```");
         program.Split('\n').Length.ShouldBeLessThanOrEqualTo(15);
 
         var run = new WorkerRun(service);

@@ -154,11 +154,11 @@ def freeze(reason):
 
 
 def token_of(name, role):
-    """A bearer token of a user in the group ops."""
+    """A bearer token of a user in the groups ops and security."""
     claims = {
         "sub": name + "@example.com",
         "roles": [role],
-        "groups": ["ops"],
+        "groups": ["ops", "security"],
         "exp": int(time.time()) + 3600,
     }
     parts = ({"alg": "HS256", "typ": "JWT"}, claims)
