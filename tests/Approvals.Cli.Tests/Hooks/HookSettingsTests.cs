@@ -32,7 +32,7 @@ public sealed class HookSettingsTests : IDisposable
     [MemberData(nameof(Agents))]
     public async Task Guide_shows_the_generated_settings_the_limits_and_the_read_only_tools(string agent)
     {
-        var guide = await File.ReadAllTextAsync(Path.Combine(Built.Root, "docs/integrate/agent-hooks.md"));
+        var guide = await File.ReadAllTextAsync(Path.Combine(Built.Root, "docs/reference/agent-rules.md"));
         var settings = SupportedAgents.Of(agent);
         guide.ShouldContain($"`{settings.DefaultPath}`:\n\n```{(settings.IsExecutable ? "sh" : "json")}\n{settings.Merge(null, null)}```\n\n{string.Concat(settings.Limits.Select(limit => $"- {limit}\n"))}", Case.Sensitive);
         guide.ShouldContain($"| `{agent}` | {string.Join(", ", HookFormat.Find(agent)!.ReadOnlyTools.Select(tool => $"`{tool}`").DefaultIfEmpty("none"))} |", Case.Sensitive);
@@ -42,7 +42,7 @@ public sealed class HookSettingsTests : IDisposable
     [MemberData(nameof(Agents))]
     public async Task Guide_names_every_file_that_install_writes_and_the_tested_version(string agent)
     {
-        var guide = await File.ReadAllTextAsync(Path.Combine(Built.Root, "docs/integrate/agent-hooks.md"));
+        var guide = await File.ReadAllTextAsync(Path.Combine(Built.Root, "docs/reference/agent-rules.md"));
         var settings = SupportedAgents.Of(agent);
         guide.ShouldContain($"| `{agent}` | {settings.Tested?.Version ?? "Not tested"}");
         guide.ShouldContain($"| `{agent}` | `{settings.ProjectPath}` |");

@@ -3,7 +3,7 @@ using static Approvals.Cli.Hooks.Settings.SettingsSchema;
 
 namespace Approvals.Cli.Hooks.Settings;
 
-/// <summary>The settings of each agent. A test compares docs/integrate/agent-hooks.md with them.</summary>
+/// <summary>The settings of each agent. A test compares docs/reference/agent-rules.md with them.</summary>
 internal static class SupportedAgents
 {
     private const string PluginManifest = """
