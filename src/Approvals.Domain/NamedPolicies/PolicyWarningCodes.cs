@@ -1,6 +1,6 @@
 namespace Approvals.Domain.NamedPolicies;
 
-/// <summary>The stable names of the kinds of <see cref="PolicyWarning"/>. docs/rules/policies.md describes them.</summary>
+/// <summary>The stable names of the kinds of <see cref="PolicyWarning"/>. docs/reference/policy-fields.md describes them.</summary>
 public static class PolicyWarningCodes
 {
     public const string StageCanBeSkipped = "stage-can-be-skipped";

@@ -4,12 +4,16 @@ using System.Text.Json;
 using Approvals.Api.OpenApi;
 using Approvals.Domain.Conditions;
 using Approvals.Domain.Json;
+using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Requests;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Reference;
 
-/// <summary>Generates the tables in <c>docs/reference/requests.md</c> from the types that a create call is read into. A field or operator without a description fails.</summary>
+/// <summary>
+/// Generates the tables in <c>docs/reference/requests.md</c> and <c>docs/reference/policy-fields.md</c> from the types that a request and a policy
+/// are read into. A field or operator without a description fails.
+/// </summary>
 [Trait("Tier", "Lint")]
 public sealed class RequestsReferenceTests
 {
@@ -48,6 +52,17 @@ public sealed class RequestsReferenceTests
     }
 
     [Fact]
+    public void Policy_page_is_up_to_date()
+    {
+        var fields = FieldsOf<PolicyDocument>().Where(entry => !entry.Text.Contains("ignored in a request body", StringComparison.OrdinalIgnoreCase))
+            .ToLookup(entry => entry.Property.DeclaringType == typeof(RequestTerms));
+        ReferencePage.Verify(
+            "reference/policy-fields.md",
+            ("policy", Table(fields[false], "policy-fields.md")),
+            ("shared", ReferencePage.CodeList(fields[true].Select(entry => entry.Name)) + "\n"));
+    }
+
+    [Fact]
     public void Descriptions_list_every_allowed_value()
     {
         var fields = Descriptions[nameof(CreateApprovalRequest)].Fields.ToDictionary(StringComparer.Ordinal);
@@ -56,18 +71,23 @@ public sealed class RequestsReferenceTests
         fields["notifyChannels"].ShouldContain(ReferencePage.CodeList(ChannelNames.All));
     }
 
-    private static string Table<T>()
+    private static string Table<T>() => Table(FieldsOf<T>(), "requests.md");
+
+    private static string Table(IEnumerable<(string Name, PropertyInfo Property, string Text)> fields, string page) =>
+        ReferencePage.Table(["Field", "Type", "Description"], fields.Select(entry => RowOf(entry.Name, entry.Property, entry.Text, page)));
+
+    private static IEnumerable<(string Name, PropertyInfo Property, string Text)> FieldsOf<T>()
     {
         var fields = Descriptions[typeof(T).Name].Fields;
         var properties = typeof(T).GetProperties().ToDictionary(property => JsonNamingPolicy.CamelCase.ConvertName(property.Name), StringComparer.Ordinal);
         fields.Select(field => field.Name).ShouldBe(properties.Keys, ignoreOrder: true, $"describe every field of {typeof(T).Name}");
-        return ReferencePage.Table(["Field", "Type", "Description"], fields.Select(field => RowOf(field.Name, properties[field.Name], field.Text)));
+        return fields.Select(field => (field.Name, properties[field.Name], field.Text));
     }
 
-    private static string[] RowOf(string name, PropertyInfo property, string text)
+    private static string[] RowOf(string name, PropertyInfo property, string text, string page)
     {
         var type = property.DeclaringType == typeof(Condition) && property.PropertyType == typeof(RawJson) ? "any" : TypeOf(property.PropertyType);
-        text = text.Replace("(requests.md#", "(#", StringComparison.Ordinal);
+        text = text.Replace($"({page}#", "(#", StringComparison.Ordinal);
         return [$"`{name}`", type, property.IsDefined(typeof(RequiredAttribute)) ? $"**Required.** {text}" : text];
     }
 

@@ -70,8 +70,8 @@ public sealed class PolicyExampleApiTests(SqliteServices services)
     [Fact]
     public async Task Example_in_the_manual_proves_its_lower_bound()
     {
-        var manual = await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "../../../../../docs/rules/policies.md"));
-        var policy = JsonNode.Parse(manual.Split("## Test a policy with examples")[1].Split("```")[1]["json".Length..])!;
+        var manual = await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "../../../../../docs/rules/common-policies.md"));
+        var policy = JsonNode.Parse(manual.Split("## Auto-approve small amounts")[1].Split("```")[1]["json".Length..])!;
 
         (await services.One.SendAsync(Root, HttpMethod.Put, "/api/policies/manual?dryRun=true", policy)).Expect(200);
         policy["autoApprove"]!["all"]!.AsArray().RemoveAt(0);

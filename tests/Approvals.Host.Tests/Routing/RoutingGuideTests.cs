@@ -4,7 +4,7 @@ using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Routing;
 
-/// <summary>Every JSON block in the routing guide is a policy that the server accepts, with examples that pass.</summary>
+/// <summary>Every JSON block in the guides to conditions and common policies is a policy that the server accepts, with examples that pass.</summary>
 [Collection(WithSqliteServices.Name)]
 public sealed class RoutingGuideTests(SqliteServices services)
 {
@@ -12,11 +12,7 @@ public sealed class RoutingGuideTests(SqliteServices services)
 
     private static readonly User Root = User.Of("root@company.com", ["operator"]);
 
-    private static readonly string[] Policies =
-    [
-        .. File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "../../../../../docs/rules/routing.md"))
-            .Split("```json").Skip(1).Select(block => block.Split("```")[0]),
-    ];
+    private static readonly string[] Policies = [.. PoliciesIn("docs/rules/routing.md"), .. PoliciesIn("docs/rules/common-policies.md")];
 
     public static TheoryData<int> Positions => [.. Enumerable.Range(0, Policies.Length)];
 
@@ -35,4 +31,8 @@ public sealed class RoutingGuideTests(SqliteServices services)
         refused.Expect(400);
         JsonNode.Parse(refused.Text)!["errors"]!.AsObject().Count.ShouldBe(examples.Count, refused.Text);
     }
+
+    private static IEnumerable<string> PoliciesIn(string page) =>
+        File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "../../../../..", page))
+            .Split("```json").Skip(1).Select(block => block.Split("```")[0]);
 }

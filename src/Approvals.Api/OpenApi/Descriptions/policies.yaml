@@ -7,7 +7,7 @@ PolicyDocument:
     updatedBy: The user or service that saved this version. Ignored in a request body.
     description: A note for people who read the policy.
     requesters: >-
-      The [bound requesters](../rules/policies.md#bind-requesters-to-a-policy), such as `service:ci`, `group:builders` or `service:ci-*`. By
+      The [bound requesters](policy-fields.md#bind-requesters-to-a-policy), such as `service:ci`, `group:builders` or `service:ci-*`. By
       default, the policy binds nobody.
     everyone: Opens the policy to every person with the requester role, even if another policy lists them. Defaults to `false`.
     approvers: The users, groups and services that can vote, such as `group:security`. Defaults to any user with the approver role.
@@ -42,7 +42,7 @@ PolicyDocument:
       How long an approval stays valid after the decision, or after the request's `notBefore`, in milliseconds. A request can set a shorter
       time. By default, approvals do not expire.
     allowance: >-
-      The largest [allowance](../rules/policies.md#allowances) that approvers can grant. By default, approvers cannot grant allowances.
+      The largest [allowance](../rules/allowances.md) that approvers can grant. By default, approvers cannot grant allowances.
     shareConcurrency: >-
       Starts all of the policy's requests with the same `concurrency` value in one order, across requesters and workflows. Defaults to
       `false`.
@@ -50,7 +50,7 @@ PolicyDocument:
       The systems for which an approval can be [exchanged for a token](../integrate/redeem.md). If omitted or empty, approvals cannot be
       redeemed.
     redeemCauses: The decision causes for which an approval can be exchanged for a token. Defaults to all causes.
-    form: The fields of the policy's [request form](../rules/policies.md#request-forms). Their values become the request's context.
+    form: The fields of the policy's [request form](policy-fields.md#request-forms). Their values become the request's context.
     enforceForm: If true, the API returns 400 for any context that is invalid for `form`. Defaults to `false`.
     highlights: The context values to show first. If omitted, each request can set its own highlights.
     notifyUsers: Email addresses to notify in addition to the approvers. If omitted, each request can set its own list.
@@ -64,7 +64,7 @@ PolicyDocument:
 PolicyWarningView:
   description: A warning about a valid policy setting that is probably a mistake.
   fields:
-    code: The kind of warning, such as `stage-can-be-skipped`. See [Policy warnings](../rules/policies.md#policy-warnings) for all codes.
+    code: The kind of warning, such as `stage-can-be-skipped`. See [Policy warnings](policy-fields.md#policy-warnings) for all codes.
     path: The policy field that causes the warning, such as `stages[1].when`.
     message: An explanation of what will happen and how to fix it.
 
@@ -92,7 +92,7 @@ PolicyBatchView:
     unbound: The requesters that a policy bound before the change, and that no policy binds afterward.
 
 ExampleSpec:
-  description: A sample request that [tests a policy](../rules/policies.md#test-a-policy-with-examples) whenever the policy is saved.
+  description: A sample request that [tests a policy](policy-fields.md#test-a-policy-with-examples) whenever the policy is saved.
   fields:
     name: The label that identifies the example if it fails.
     context: The data of the sample request, which conditions read with `path`.

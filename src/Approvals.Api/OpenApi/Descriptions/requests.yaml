@@ -14,7 +14,7 @@ CreateApprovalRequest:
     initiator: The user on whose behalf a service creates the request, as `user:NAME`. Like the requester, the initiator cannot vote.
     alsoStartedBy: Up to 10 more `user:NAME` values for people who started the run. They cannot vote, and gain no access.
     execution: >-
-      Set by [workflows](../integrate/client.md#what-an-approval-covers): up to 100 each of `commands` (`jobId` and `command`),
+      Set by [workflows](workflow-rules.md#what-an-approval-covers): up to 100 each of `commands` (`jobId` and `command`),
       `changedFiles` and `interruptedJobs`, and the number of `moreChangedFiles`. The last three cause warnings. With changed files,
       `contextHasOutputs: true` turns off auto-approval and allowances.
     source: >-
@@ -22,7 +22,7 @@ CreateApprovalRequest:
       and `at`, newest first. It is not part of the context, and a retry with the same idempotency key can send a different one.
     concurrency: >-
       What the action changes, such as `shop-production`. Requests with the same value
-      [start in order](../integrate/integrations.md#deploy-in-order). One that `autoReject` rejects replaces no other.
+      [start in order](../rules/one-at-a-time.md). One that `autoReject` rejects replaces no other.
     approvers: The users, groups and services that can vote, such as `group:security`. Defaults to any user with the approver role.
     requireMinApprovers: >-
       The quorum: how many of `approvers` must approve. Defaults to 1.
@@ -57,7 +57,7 @@ StageSpec:
     rules: The rules that must all be met to complete the stage. Required without `anyOf`.
     when: A condition. If it is false, the stage [does not apply](../rules/routing.md#conditional-stages).
     mandatory: If true, [only the stage's own approvers](../rules/routing.md#mandatory-stages) can complete it.
-    anyOf: Policies only. [Sets of rules](../rules/routing.md#alternatives), of which one completes the stage.
+    anyOf: Policies only. [Sets of rules](../rules/common-policies.md#accept-alternative-approvers), of which one completes the stage.
     shareVotes: Policies only. If true, an approval counts toward every rule that names the voter.
     timeoutMs: Policies only. Restarts the deadline when the stage opens.
 
@@ -67,7 +67,7 @@ RuleSpec:
     from: The users, groups and services that can vote. Defaults to any user with the approver role.
     min: The number of approvals required. Defaults to 1.
     when: Policies only. If this condition is false, the rule does not apply.
-    fallback: Policies only. [Replaces](../rules/routing.md#fallback-approvers) `from` if too few of them can vote.
+    fallback: Policies only. [Replaces](voting.md#fallbacks) `from` if too few of them can vote.
 
 EscalationSpec:
   description: An escalation level, which adds approvers to a pending request.
@@ -107,7 +107,7 @@ InputSpec:
     name: The unique key of the value in `decision.inputs`.
     label: The label on the form.
     type: >-
-      One of `string`, `number`, `boolean`, `choice`. Defaults to `string`. A [request form](../rules/policies.md#request-forms) also has
+      One of `string`, `number`, `boolean`, `choice`. Defaults to `string`. A [request form](policy-fields.md#request-forms) also has
       `money`, `date` and `link`.
     pattern: A regular expression that a `string` value must match.
     choices: The allowed values of a `choice`.
