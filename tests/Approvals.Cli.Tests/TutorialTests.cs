@@ -1,5 +1,4 @@
 using System.Net.Http.Headers;
-using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Approvals.Cli.Tests.Support;
@@ -7,24 +6,22 @@ using Approvals.Testing;
 
 namespace Approvals.Cli.Tests;
 
-/// <summary>Follows docs/start/tutorial.md from its beginning to its end: pastes its commands into a shell, and decides where it has a person decide.</summary>
+/// <summary>Acts on the sample requests that docs/start/tutorial.md names. scripts/examples runs the commands of that page.</summary>
 [Trait("Tier", "System")]
 public sealed partial class TutorialTests : IDisposable
 {
     private static readonly string Page = File.ReadAllText(Path.Combine(Built.Root, "docs/start/tutorial.md"));
     private static readonly string Ann = Tokens.Create("ann@example.com", ["requester", "approver"], ["security"]);
-    private static readonly string Olivia = Tokens.Create("olivia@example.com", ["approver", "operator"], ["management"]);
 
     private readonly DirectoryInfo directory = Directory.CreateTempSubdirectory("approvals-tutorial-");
 
     public void Dispose() => directory.Delete(recursive: true);
 
     [Fact]
-    public async Task Reader_of_the_tutorial_decides_asks_and_has_the_answers()
+    public async Task Reader_of_the_tutorial_can_act_on_the_sample_requests()
     {
         // The test uses the binaries of this build, so it skips the chapter that unpacks a release.
         Page.ShouldContain("approvals-server --demo\n");
-        var blocks = Blocks("bash", Page[Page.IndexOf("\n## Review requests in the browser\n", StringComparison.Ordinal)..]);
         var url = $"http://127.0.0.1:{Ports.Free()}";
         // With the signing key, tokens can stand in for the reader's browser.
         using var demo = new Shell(
@@ -33,25 +30,11 @@ public sealed partial class TutorialTests : IDisposable
         await demo.SaysAsync("The demo is ready");
 
         var titles = RequestTitle().Matches(Page).Select(match => match.Groups["text"].Value).ToList();
-        titles.Count.ShouldBe(5);
+        titles.Count.ShouldBe(3);
         using var ann = ClientOf(url, Ann);
         await VoteAsync(ann, titles[0], "approve", "{}", "approved");
         await VoteAsync(ann, titles[1], "reject", """{"reason":"Not before the audit."}""", "rejected");
         await VoteAsync(ann, titles[2], "delegate", """{"to":"user:bob@example.com"}""", "pending");
-
-        using var olivia = ClientOf(url, Olivia);
-        using var created = await olivia.PostAsJsonAsync("/api/keys", new { name = "ci", roles = (string[])["requester"] });
-        var key = JsonElement.Parse(await created.Content.ReadAsStringAsync()).GetProperty("key").GetString();
-        using var shell = new Shell($"set -euo pipefail\nexec <<<'{key}'\n{string.Concat(blocks)}", ("APPROVALS_URL", url));
-        await VoteAsync(olivia, titles[3], "approve", "{}", "approved");
-        await VoteAsync(olivia, titles[4], "approve", "{}", "approved");
-        var run = await shell.EndAsync();
-
-        run.Exit.ShouldBe(0, run.Error + run.Output);
-        run.Output.ShouldContain("\"outcome\":\"approved\"");
-        run.Output.ShouldContain("Deploying ...");
-        run.Output.ShouldContain("Not deployed: exit code 11");
-        run.Output.ShouldMatch("Signature +valid");
     }
 
     /// <summary>The example in docs/reference/api.md uses these variables.</summary>
@@ -79,12 +62,7 @@ public sealed partial class TutorialTests : IDisposable
         approval.RootElement.GetProperty("status").GetString().ShouldBe(status, title);
     }
 
-    private static IEnumerable<string> Blocks(string language, string text) => Fence().Matches(text).Where(block => block.Groups["language"].Value == language).Select(block => block.Groups["code"].Value);
-
-    [GeneratedRegex(@"^```(?<language>\w*)\n(?<code>.*?)^```", RegexOptions.ExplicitCapture | RegexOptions.Multiline | RegexOptions.Singleline, matchTimeoutMilliseconds: 60_000)]
-    private static partial Regex Fence();
-
-    /// <summary>The title of a request to open or approve.</summary>
-    [GeneratedRegex(@"(Open|[Aa]pprove) \*\*(?<text>[^*]+)\*\*", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
+    /// <summary>The title of a request to open.</summary>
+    [GeneratedRegex(@"Open \*\*(?<text>[^*]+)\*\*", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex RequestTitle();
 }
