@@ -128,7 +128,7 @@ public sealed class ShellRecipeTests(RealService service) : IClassFixture<RealSe
     /// <summary>GitLab runs each job in a new checkout, and gives it the dotenv report of the latest job that it needs.</summary>
     private Task<Run> RunJobAsync(string name, int jobId, params (string Name, string Value)[] environment)
     {
-        var pipeline = BlockOf("docs/reference/command-line.md", "### Wait without holding a runner", "yaml");
+        var pipeline = BlockOf("docs/integrate/ci.md", "## Wait without holding a runner", "yaml");
         var job = JsonNode.Parse(YamlToJson.Convert(pipeline))![name]!;
         List<string> lines = ["set -e", $"git clone -q origin job-{jobId}", $"cd job-{jobId}"];
         lines.AddRange(TextsOf(job["needs"]).Select(needed => $"set -a; . ../{needed}.env; set +a"));

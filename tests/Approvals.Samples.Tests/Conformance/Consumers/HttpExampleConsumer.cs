@@ -2,7 +2,7 @@ using Approvals.Samples.Tests.Support;
 
 namespace Approvals.Samples.Tests.Conformance.Consumers;
 
-/// <summary>Runs the manual's HTTP example exactly as it is printed.</summary>
+/// <summary>Runs the manual's HTTP example with approvers in place of its policy. scripts/examples runs it with the policy.</summary>
 internal sealed class HttpExampleConsumer : Consumer
 {
     /// <summary>The line that the example prints instead of acting.</summary>
@@ -14,7 +14,11 @@ internal sealed class HttpExampleConsumer : Consumer
     private static readonly string[] Causes = ["(409): ", "(410): "];
 
     public static string Example =>
-        File.ReadAllText(Path.Combine(LiveService.Root, "docs/integrate/http.md")).Split("```bash\n")[1].Split("```")[0];
+        File.ReadAllText(Path.Combine(LiveService.Root, "docs/integrate/http.md")).Split("```bash\n")[1].Split("```")[0]
+            .Replace(
+                "\"policy\": \"production-deploy\", \"initiator\": \"user:bob@example.com\"",
+                "\"approvers\": [\"group:security\"]",
+                StringComparison.Ordinal);
 
     public override string Name => "HTTP example";
 
