@@ -4,7 +4,7 @@ using Approvals.Common.Json;
 namespace Approvals.Common.Terraform;
 
 /// <summary>
-/// Recognizes the rules that allow access from anywhere or by anyone. docs/rules/artifacts.md lists the recognized forms.
+/// Recognizes the rules that allow access from anywhere or by anyone. docs/reference/display.md lists the recognized forms.
 /// </summary>
 public static class PublicAccess
 {
