@@ -44,6 +44,7 @@ class Terminal:
         # Other variables are left out, because a CI platform's variables change what the clients send.
         inherited = {name: os.environ[name] for name in ("PATH", "DOTNET_ROOT", "LD_LIBRARY_PATH") if name in os.environ}
         self._environment = inherited | {"HOME": str(folder), "TMPDIR": str(folder), "LANG": "C.UTF-8", "TZ": "UTC"} | variables
+        self._environment["CHECKPOINT_DISABLE"] = "1"  # Otherwise, Terraform asks its vendor for the latest version.
         (folder / ".gitconfig").write_text("[user]\nname = Bob\nemail = bob@example.com\n[init]\ndefaultBranch = main\n")
         for file in release.iterdir():
             (self.checkout / file.name).symlink_to(file)
