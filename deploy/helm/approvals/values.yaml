@@ -21,7 +21,7 @@ settings: {}
   # Auth__Workloads__0__Audience: https://approvals.example.com
   # Auth__Workloads__0__Claims: repository_id=123456,ref=refs/heads/main,event_name=push
   # Auth__Workloads__0__SameRun: run_id
-  # Auth__Workloads__0__Service: shop-deploy
+  # Auth__Workloads__0__Service: ci
 
 # Secret settings. Each entry must be a key in this Secret, and is passed to the server as a file.
 secret:
