@@ -9,7 +9,7 @@ using Npgsql;
 namespace Approvals.Host.Tests.Operations;
 
 /// <summary>
-/// Upgrades a published database from version 0.1.0, and follows the steps for subscribers in <c>docs/operate/upgrade.md</c>.
+/// Upgrades a published database from version 0.1.0, and follows the steps for subscribers in <c>docs/operate/logical-replication.md</c>.
 /// </summary>
 [Trait("Tier", "System")]
 public sealed class LogicalReplicationTests

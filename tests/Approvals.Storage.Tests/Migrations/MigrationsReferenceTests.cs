@@ -3,7 +3,7 @@ using Approvals.Testing;
 
 namespace Approvals.Storage.Tests.Migrations;
 
-/// <summary>Generates <c>docs/operate/upgrade.md</c> from the migrations and the losses that their undo scripts declare.</summary>
+/// <summary>Generates <c>docs/reference/compatibility.md</c> from the migrations and the losses that their undo scripts declare.</summary>
 [Trait("Tier", "Lint")]
 public sealed class MigrationsReferenceTests
 {
@@ -13,7 +13,8 @@ public sealed class MigrationsReferenceTests
         var undoScripts = Migration.Of(SqlDialect.Postgres, "Undo").ToDictionary(undo => undo.Version);
         var rows = Migration.Of(SqlDialect.Postgres, "Migrations").SelectMany(migration => RowsOf(migration, undoScripts.GetValueOrDefault(migration.Version)));
         ReferencePage.Verify(
-            "operate/upgrade.md", ("migrations", ReferencePage.Table(["Migration", "Data affected by a rollback", "Effect of the rollback"], rows)));
+            "reference/compatibility.md",
+            ("migrations", ReferencePage.Table(["Migration", "Data affected by a rollback", "Effect of the rollback"], rows)));
     }
 
     private static IEnumerable<string[]> RowsOf(Migration migration, Migration? undo)
