@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures an upgrade from a released server. See docs/operate/upgrade.md."""
+"""Measures an upgrade from a released server. See bench/README.md."""
 import argparse
 import base64
 import contextlib
