@@ -106,7 +106,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The {{ $labels.channel }} channel has been unable to reach {{ $value }} destinations for 15 minutes.
-          runbook: docs/operate/troubleshooting.md#notifications-are-not-delivered
+          runbook: docs/troubleshoot/nobody-notified.md#notifications-are-not-delivered
 
       # increase() misses the first event of a new counter, so the second expression covers it. ApprovalsDeliveriesRejected does the same.
       - alert: ApprovalsChannelCrashes
@@ -116,14 +116,14 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The {{ $labels.channel }} channel crashed and was restarted.
-          runbook: docs/operate/troubleshooting.md#notifications-are-not-delivered
+          runbook: docs/troubleshoot/nobody-notified.md#notifications-are-not-delivered
 
       - alert: ApprovalsDeliveriesWait
         expr: min by (instance) (min_over_time(approvals_deliveries_backlog{job="approvals"}[10m])) > 100
         labels: { severity: warning }
         annotations:
           summary: The delivery backlog has been at least {{ $value }} for 10 minutes.
-          runbook: docs/operate/troubleshooting.md#notifications-are-not-delivered
+          runbook: docs/troubleshoot/nobody-notified.md#notifications-are-not-delivered
 
       - alert: ApprovalsDeliveriesRejected
         expr: >-
@@ -132,7 +132,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: Deliveries on the {{ $labels.channel }} channel failed permanently.
-          runbook: docs/operate/troubleshooting.md#notifications-are-not-delivered
+          runbook: docs/troubleshoot/nobody-notified.md#notifications-are-not-delivered
 
       # A node rejects commands once 8,000 are in flight.
       - alert: ApprovalsNearlyFull

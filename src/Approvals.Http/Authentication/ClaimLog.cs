@@ -26,7 +26,7 @@ public sealed class ClaimLog(AuthOptions auth, IMemoryCache logged, ILogger<Clai
     public void GroupsLeftOut() => Log(
         null, "The identity provider omits the groups of users who belong to too many groups. These users will miss requests assigned to their groups unless a token listed the group within Auth:MembershipTrust",
         "In Microsoft Entra, open Token configuration and select 'Groups assigned to the application' for the groups claim. Then assign the approver groups to "
-        + "the application and have users sign in again. Alternatively, provision groups with SCIM (Auth:Scim:Token). See /docs/guide/sign-in");
+        + "the application and have users sign in again. Alternatively, provision groups with SCIM (Auth:Scim:Token). See /docs/guide/sso");
 
     /// <summary>What is wrong with the name, for operators.</summary>
     public string TextOf(NameFault fault) => fault switch

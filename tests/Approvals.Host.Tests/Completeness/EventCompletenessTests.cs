@@ -80,11 +80,11 @@ public sealed class EventCompletenessTests
         var isCause = name.StartsWith(EventExamples.CausePrefix, StringComparison.Ordinal);
         var heading = isCause ? "Decision causes" : "Event types";
         var word = JsonElement.Parse(row.Record).GetProperty(isCause ? "cause" : "type").GetString();
-        using var reader = new StreamReader(typeof(TimelineText).Assembly.GetManifestResourceStream("guide/docs/govern/audit.md")!);
+        using var reader = new StreamReader(typeof(TimelineText).Assembly.GetManifestResourceStream("guide/docs/reference/events.md")!);
 
         var section = reader.ReadToEnd().Split("\n## ").Single(part => part.StartsWith(heading, StringComparison.Ordinal));
 
-        section.ShouldContain($"\n| `{word}` | ", Case.Sensitive, $"Add a row for `{word}` under \"{heading}\" in docs/govern/audit.md.");
+        section.ShouldContain($"\n| `{word}` | ", Case.Sensitive, $"Add a row for `{word}` under \"{heading}\" in docs/reference/events.md.");
     }
 
     private static bool IsWithin(string path, string parent) => (path + ".").StartsWith(parent + ".", StringComparison.Ordinal);

@@ -13,7 +13,7 @@ public sealed class AdminGuideTests : IDisposable
     [Fact]
     public void Settings_for_sign_in_and_channels_are_accepted()
     {
-        Accept(Lines("operate/sign-in", "Okta")).Auth.Oidc.ShouldNotBeNull();
+        Accept(Lines("operate/sso", "Okta")).Auth.Oidc.ShouldNotBeNull();
         Accept(Lines("operate/email", "Authenticate with OAuth (Microsoft 365)")).Channels.Email.IsConfigured.ShouldBeTrue();
         Accept(Lines("operate/email", "Authenticate with a password")).Channels.Email.IsConfigured.ShouldBeTrue();
         Accept(Lines("operate/slack", "Create the Slack app")).Channels.Slack.TakesDecisions.ShouldBeTrue();

@@ -14,10 +14,11 @@ public sealed class MonitoringTests
 
     [Fact]
     [Trait("Tier", "Lint")]
-    public void Every_alert_leads_to_a_heading_of_the_troubleshooting_page()
+    public void Every_alert_leads_to_a_heading_of_a_troubleshooting_page()
     {
-        var anchors = new MarkdownPage("docs/operate/troubleshooting.md").Anchors;
-        Monitoring.Runbooks.Select(link => link.Split('#')).ShouldAllBe(link => link[0] == "docs/operate/troubleshooting.md" && anchors.Contains(link[1]));
+        var pages = new List<string> { "docs/operate/troubleshooting.md", "docs/troubleshoot/nobody-notified.md" };
+        Monitoring.Runbooks.Select(link => link.Split('#'))
+            .ShouldAllBe(link => pages.Contains(link[0]) && new MarkdownPage(link[0]).Anchors.Contains(link[1]));
     }
 
     [Fact]

@@ -185,7 +185,7 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
     [Theory]
     [InlineData("troubleshooting", "troubleshooting")]
     [InlineData("How do I rotate an API key?", "api-keys")]
-    [InlineData("single sign-on with Okta", "sign-in")]
+    [InlineData("single sign-on with Okta", "sso")]
     [InlineData("retry a webhook", "webhooks")]
     [InlineData("rolling upgrade", "upgrade")]
     [InlineData("handle a GDPR request", "privacy")]
@@ -196,7 +196,7 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
 
     [Fact]
     public void Search_puts_both_Okta_guides_first() =>
-        Library.Search("set up Okta").Hits.Take(2).Select(hit => hit.Page.Name).ShouldBe(["sign-in", "groups"], ignoreOrder: true);
+        Library.Search("set up Okta").Hits.Take(2).Select(hit => hit.Page.Name).ShouldBe(["sso", "groups"], ignoreOrder: true);
 
     [Fact]
     public async Task Search_shows_what_was_looked_for_as_text()

@@ -21,7 +21,7 @@ public sealed class ApiReferenceTests
         [ErrorKind.PolicyViolation] = "Change the request to meet the requirement in `detail`.",
         [ErrorKind.ApprovalRequired] =
             "Repeat the call once the request in `approval` is [approved](../govern/two-person-administration.md#use-the-api).",
-        [ErrorKind.SignInRequired] = "[Sign in again](../operate/sign-in.md#recent-sign-in), and repeat the call.",
+        [ErrorKind.SignInRequired] = "[Sign in again](../reference/permissions.md#recent-sign-in), and repeat the call.",
         [ErrorKind.NotFound] = "Check the ID, and that the caller has access to the resource.",
         [ErrorKind.MethodNotAllowed] = "Use a method listed in the `Allow` header.",
         [ErrorKind.StartAwaitsDecision] = "Call `start` again with the same key.",

@@ -27,7 +27,7 @@ class VaultRecipe(unittest.TestCase):
 
         page = (ROOT / "docs/integrate/redeem.md").read_text()
         recipe = page.split("## Vault")[1].split("```")[1].strip()
-        recipe = recipe.replace("https://approvals.company.com", URL)
+        recipe = recipe.replace("https://approvals.example.com", URL)
         setup, _, cls.login_command = recipe.rpartition("\n")
         box.run("sh", "-ec", setup, VAULT_TOKEN="root")
 

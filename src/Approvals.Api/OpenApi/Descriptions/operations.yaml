@@ -25,7 +25,7 @@ AuditEntry:
   description: An event in the tamper-evident audit log of a request or policy.
   fields:
     version: The event's sequence number within the request or policy, starting at 1.
-    type: The [event type](../govern/audit.md#event-types). A policy's log has the types `policy-put` and `policy-deleted`.
+    type: The [event type](../reference/events.md#event-types). A policy's log has the types `policy-put` and `policy-deleted`.
     at: The time of the event.
     actor: The user or service that caused the event. Null if the server acted automatically, and after an erasure.
     channel: The interface that the actor used. Null if there was none, and after an erasure.
@@ -49,7 +49,7 @@ AdminEntry:
     position: The entry's sequence number, starting at 1 and without gaps.
     at: The time of the change.
     type: >-
-      The kind of change as a noun and a verb, such as `key.created`. See [Administration log](../govern/audit.md#administration-log) for
+      The kind of change as a noun and a verb, such as `key.created`. See [Administration entries](../reference/events.md#administration-entries) for
       all types.
     actor: The user or service that made the change. An erased person appears as a pseudonym, or as null if version 0.3.0 erased them.
     subject: >-

@@ -16,8 +16,9 @@ using Approvals.Facts.Sources;
 namespace Approvals.Channels.Templates.Model;
 
 /// <summary>
-/// The variables of templates, which docs/operate/delivery.md describes. A template can use only these names and values. A variable without a value is null,
-/// so that a template can test it with <c>{{#if decision}}</c>, while an unknown name is an error.
+/// The variables of templates, which docs/reference/message-templates.md describes. A template can use only these names and values.
+/// A variable without a value is null, so that a template can test it with <c>{{#if decision}}</c>,
+/// while an unknown name is an error.
 /// </summary>
 public static class MessageModel
 {
@@ -205,7 +206,7 @@ internal static class EventSentence
     }
 }
 
-/// <summary>The variables about an approval, as docs/operate/delivery.md describes them.</summary>
+/// <summary>The variables about an approval, as docs/reference/message-templates.md describes them.</summary>
 internal static class ApprovalModel
 {
     private const int MaxGroupName = 100;

@@ -8,7 +8,7 @@ using Approvals.Domain.Reporting;
 
 namespace Approvals.Channels.Templates.Model;
 
-/// <summary>The variables about a result, as docs/operate/delivery.md describes them.</summary>
+/// <summary>The variables about a result, as docs/reference/message-templates.md describes them.</summary>
 internal static class ResultModel
 {
     /// <returns>Null if no result was reported. While a later attempt runs, only the message about the failure has a result.</returns>
