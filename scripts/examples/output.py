@@ -10,6 +10,8 @@ _VARIABLE_VALUES = [
     (r"(?<![\w-])[0-9a-f]{7,64}(?![\w-])", "<hash>"),
     # All pages change the same policy on one server, so its version depends on the pages before.
     (r"\b([Vv]ersion) \d+\b(?!\.\d)", r"\1 <number>"),
+    # A weekly freeze is active or planned, depending on the day of the test.
+    (r"\b(?:active|planned) \(weekly\)", "<state> (weekly)"),
     (r"[ \t]+", " "),
 ]
 

@@ -57,7 +57,7 @@ class Server:
         for request in self._list("approvals/pending?limit=200"):
             if request["id"] not in self._demo_requests:
                 self._call(_OPERATOR, "POST", f"approvals/{request['id']}/cancel", '{"reason": "The page has ended."}')
-        for kind in ("freezes",):
+        for kind in ("freeze-schedules", "freezes"):
             for item in self._list(kind):
                 self._call(_OPERATOR, "DELETE", f"{kind}/{item['id']}")
         for allowance in self._list("allowances?all=true"):
