@@ -25,7 +25,6 @@ internal sealed class GuideAddresses(Links links)
         ["limits"] = "api",
         ["local-accounts"] = "sign-in",
         ["messages"] = "slack",
-        ["metrics-reference"] = "monitoring",
         ["migrations"] = "upgrade",
         ["notifications"] = "delivery",
         ["pages"] = "user-guide",

@@ -3,7 +3,7 @@ using Approvals.Host.Tests.Deploy;
 
 namespace Approvals.Host.Tests.Operations;
 
-/// <summary>One row of the tables in <c>docs/operate/monitoring.md</c>.</summary>
+/// <summary>One row of the tables in <c>docs/reference/metrics-reference.md</c>.</summary>
 internal sealed record DocumentedMetric(string Name, string Type, string Unit, IReadOnlyList<string> Labels)
 {
     /// <summary>The names of its series in an export.</summary>
@@ -11,7 +11,7 @@ internal sealed record DocumentedMetric(string Name, string Type, string Unit, I
 
     public static IReadOnlyList<DocumentedMetric> Read() =>
     [
-        .. new MarkdownPage("docs/operate/monitoring.md").Rows("Metric")
+        .. new MarkdownPage("docs/reference/metrics-reference.md").Rows("Metric")
             .Select(cells => new DocumentedMetric(cells[0].Trim('`'), cells[1], cells[2], [.. cells[3].Split(',', StringSplitOptions.TrimEntries).Select(label => label.Trim('`'))])),
     ];
 

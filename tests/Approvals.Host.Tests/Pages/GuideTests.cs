@@ -71,7 +71,7 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
         var page = Library.Find("command-line")!;
         page.Sections.Select(section => section.Anchor).ShouldBeSubsetOf(new MarkdownPage("docs/reference/command-line.md").Anchors);
         Library.Find("settings")!.Sections.ShouldContain(section => section.Anchor == "rate-limits-connections-and-proxies");
-        Library.Find("monitoring")!.Sections.ShouldContain(section => section.Anchor == "net-runtime-metrics");
+        Library.Find("metrics-reference")!.Sections.ShouldContain(section => section.Anchor == "net-runtime-metrics");
     }
 
     [Fact]
@@ -140,7 +140,6 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
     [InlineData("limits", "api")]
     [InlineData("local-accounts", "sign-in")]
     [InlineData("messages", "slack")]
-    [InlineData("metrics-reference", "monitoring")]
     [InlineData("migrations", "upgrade")]
     [InlineData("notifications", "delivery")]
     [InlineData("pages", "user-guide")]
@@ -168,7 +167,7 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
     public async Task Metrics_reference_is_readable_when_metrics_have_a_dedicated_port()
     {
         await using var service = new Service(DatabaseOptions.Sqlite, null, ("Metrics:Port", "9090"));
-        var page = Library.Groups.SelectMany(group => group.Pages).Single(page => page.Name == "monitoring");
+        var page = Library.Groups.SelectMany(group => group.Pages).Single(page => page.Name == "metrics-reference");
         (await service.Client.GetStringAsync($"{Root}/{page.Name}")).ShouldContain("approvals_pending");
     }
 

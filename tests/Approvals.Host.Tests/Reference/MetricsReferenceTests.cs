@@ -6,7 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Reference;
 
 /// <summary>
-/// Generates the server's metrics in <c>docs/operate/monitoring.md</c>. It reads the source files, because some instruments exist only on
+/// Generates <c>docs/reference/metrics-reference.md</c>. It reads the source files, because some instruments exist only on
 /// PostgreSQL.
 /// <see cref="MetricsTests"/> compares the whole page, including the labels, with a running server.
 /// </summary>
@@ -47,7 +47,7 @@ public sealed partial class MetricsReferenceTests
             .Where(source => source.Contains("using System.Diagnostics.Metrics;", StringComparison.Ordinal))
             .SelectMany(source => Declaration().Matches(source)).Select(RowOf).OrderBy(row => row[0], StringComparer.Ordinal);
         ReferencePage.Verify(
-            "operate/monitoring.md", ("metrics", ReferencePage.Table(["Metric", "Type", "Unit", "Labels", "Description"], rows)));
+            "reference/metrics-reference.md", ("metrics", ReferencePage.Table(["Metric", "Type", "Unit", "Labels", "Description"], rows)));
 
         var named = new MarkdownPage("docs/operate/monitoring.md").Rows("Watch").Select(cells => MarkdownPage.Code(cells[0])!).ToList();
         named.ShouldNotBeEmpty();
