@@ -18,10 +18,13 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog="python3 -m scripts.examples", description=__doc__)
     parser.add_argument("pages", nargs="*", type=Path, help="the pages to follow; by default, all tested pages")
     parser.add_argument("--release", type=Path, default=os.environ.get("APPROVALS_RELEASE", "dist"), help="the output folder of ./package")
+    parser.add_argument("--without", type=Path, help="a page to leave out, because it needs a third-party program")
     parser.add_argument("--show", action="store_true", help="print the output of every command")
     arguments = parser.parse_args()
     release = arguments.release.resolve()
     pages = [page.resolve() for page in arguments.pages] or tested_pages()
+    if arguments.without:
+        pages.remove(arguments.without.resolve())
 
     server = Server()
     totals: Counter[str] = Counter()
