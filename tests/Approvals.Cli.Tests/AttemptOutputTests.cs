@@ -8,8 +8,8 @@ public sealed class AttemptOutputTests
 
     [Theory]
     [InlineData(0, "no start has been reported", false)]
-    [InlineData(1, "yes, without using up the approval", false)]
-    [InlineData(4, "yes, without using up the approval", true)]
+    [InlineData(1, "yes, and it can start again", false)]
+    [InlineData(4, "yes, and it can start again", true)]
     public async Task Show_reports_a_start_without_a_claim_and_counts_repeated_attempts(int attempts, string started, bool isCounted)
     {
         var approval = FakeService.Approval("approved")[..^1] + $$""","collectedAt":null,"attempts":{{attempts}}}""";

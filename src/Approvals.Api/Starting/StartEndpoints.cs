@@ -16,7 +16,7 @@ internal static class StartEndpoints
         approvals.MapPost("/{id}/start", Start).WithName("Start")
             .WithSummary("Waits for approval and records the start of the action. Succeeds only if the action may start now.")
             .WithDescription(
-                "Call this immediately before the action, and act only on 200. The first successful call uses up the approval. "
+                "Call this immediately before the action, and act only on 200. Only one run can start an approval. "
                 + "After 408, 429, 5xx or no response, repeat the call with the same `Idempotency-Key`. After any other status, stop.")
             .WithQuery("wait", "How long to wait, in seconds, from 0 to 60. Defaults to 0.")
             .WithResponseHeader("200", DecisionEndpoints.StatusHeader, "The value is approved.")

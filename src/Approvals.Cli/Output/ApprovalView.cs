@@ -174,7 +174,7 @@ internal static class ApprovalView
     {
         { CollectedAt: { } at, Revoked: null } => Format.Time(at),
         { CollectedAt: { } at } => $"{Format.Time(at)}, before the revocation",
-        { Attempts: > 0, Revoked: null } => "yes, without using up the approval",
+        { Attempts: > 0, Revoked: null } => "yes, and it can start again",
         { Attempts: > 0 } => "yes, before the revocation",
         { Status: ApprovalStatus.Approved, IsCollectionKnown: true, Administration: true } =>
             ExitCodes.Of(approval) == ExitCodes.Ok ? "not yet" : "no, the change has lapsed",

@@ -26,7 +26,7 @@ public sealed record ApproveOffer(string? Omission)
 
         List<string> missing = content.HasTarget ? ["the request that this change is about"] : [];
         if (content.Facts.Verified is { } verified && !Passage.Of(verified).All(text.Shows))
-            missing.Add("the verified facts");
+            missing.Add("the verified claims");
         if (content.Artifacts.Any(fact => fact.Artifact.HasUnshownCode))
             missing.Add("a script or input of the command");
         if (content.HasChangedFiles)

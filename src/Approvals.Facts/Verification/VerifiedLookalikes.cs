@@ -13,7 +13,7 @@ namespace Approvals.Facts.Verification;
 /// </summary>
 public static class VerifiedLookalikes
 {
-    public const string Warning = "The requester's text looks like verified facts. The server has not verified that text";
+    public const string Warning = "The requester's text looks like verified claims. The server has not verified that text";
 
     private static readonly string[] Headings =
         [LettersOf("Verified by GitHub"), LettersOf("Verified by GitLab"), LettersOf("Verified by Kube")];

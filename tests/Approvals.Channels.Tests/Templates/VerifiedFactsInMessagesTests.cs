@@ -98,9 +98,9 @@ public sealed class VerifiedFactsInMessagesTests
     }
 
     [MatrixTheory]
-    [InlineData("", "{}", "the verified facts")]
-    [InlineData("{{approval.verified.heading}} {{approval.verified.issuer}}", "{}", "the verified facts")]
-    [InlineData("{{approval.verified.heading}} CLAIMS", "{}", "the verified facts")]
+    [InlineData("", "{}", "the verified claims")]
+    [InlineData("{{approval.verified.heading}} {{approval.verified.issuer}}", "{}", "the verified claims")]
+    [InlineData("{{approval.verified.heading}} CLAIMS", "{}", "the verified claims")]
     [InlineData("{{approval.verified.heading}} {{approval.verified.issuer}} CLAIMS", "{}", null)]
     [InlineData("{{approval.verified.heading}} {{approval.verified.issuer}} CLAIMS ref: x", """{"ref":"x"}""", "1 warning")]
     public void A_custom_template_offers_Approve_only_with_the_facts_and_their_warnings(string body, string context, string? missing)

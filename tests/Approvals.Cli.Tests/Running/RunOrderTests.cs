@@ -134,7 +134,7 @@ public sealed class RunOrderTests(RealService service) : IClassFixture<RealServi
         var first = await PassAsync("v1");
         (await scripts.RunAsync(Request("v1"))).Exit.ShouldBe(0);
         (await scripts.RunAsync($"approvals wait {first}")).Exit.ShouldBe(0);
-        (await scripts.RunAsync($"approvals show {first}")).Output.ShouldMatch("Started +yes, without using up the approval\n");
+        (await scripts.RunAsync($"approvals show {first}")).Output.ShouldMatch("Started +yes, and it can start again\n");
 
         var second = await PassAsync("v2");
 

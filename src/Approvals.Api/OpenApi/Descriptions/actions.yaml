@@ -3,7 +3,7 @@ StartBody:
   fields:
     reportsResult: >-
       Whether you will report a result. If true, newer runs in the concurrency group wait until you report it. Defaults to `false`.
-    claim: Whether the start uses up the approval. Send `false` for a step that may be replayed. Defaults to `true`.
+    claim: Whether the start prevents other runs from starting. Send `false` for a step that may be replayed. Defaults to `true`.
 
 ResultBody:
   description: The result of an approved action. Only the requester can report a result, once per attempt.

@@ -89,7 +89,7 @@ ApprovalView:
       in lists of pending requests.
     running: The ID of the request whose run holds the concurrency group, so that `start` must wait. Absent if there is none, and in lists.
     collectedAt: >-
-      The time at which the requester used up the approval with `start` or `collect`. Null until then, and if the request is not approved.
+      The time at which the requester claimed the approval with `start` or `collect`. Null until then, and if the request is not approved.
       For an administration request, the time at which the change was applied.
     attempts: How many attempts of the action have started, with or without a claim.
     retrying: True if another attempt has started since `result`. Absent otherwise.

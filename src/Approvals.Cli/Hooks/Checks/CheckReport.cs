@@ -56,7 +56,7 @@ internal sealed class CheckReport(string file, IReadOnlyList<string> limits)
             WriteList(output, "Not checked:", NotChecked);
             WriteList(output, "Limitations of this agent:", limits);
             output.WriteLine();
-            output.WriteLine("To prove the gate, give the agent this prompt. Reject its request, and check that no file is created.");
+            output.WriteLine("To test the hook, give the agent this prompt. Reject its request, and check that no file is created.");
             output.WriteLine(Prompt);
         }
 
