@@ -1,4 +1,5 @@
-"""Follows a page as a reader does: saves its files, runs its commands, and votes where it says that a person votes."""
+"""Follows a page as a reader does: saves its files, runs its commands, and
+votes where it says that a person votes."""
 
 import re
 from functools import partial
@@ -10,15 +11,22 @@ from .server import Server
 from .terminal import Terminal
 
 
-def follow(page: Path, example: Example, terminal: Terminal, server: Server) -> None:
+def follow(
+    page: Path, example: Example, terminal: Terminal, server: Server
+) -> None:
     if example.is_checked_elsewhere:
         _check_reference(page, example)
     elif name := example.clauses.get("save"):
         if f"`{name}`" not in example.text_before:
-            raise ExampleError(f"The text before the block does not tell the reader to save it as `{name}`.")
+            raise ExampleError(
+                "The text before the block does not tell the reader to save"
+                f" it as `{name}`."
+            )
         terminal.save(name, _for_server(example.code, server))
     elif example.language not in ("bash", "sh"):
-        raise ExampleError("This block is not a shell command, and has no 'example' comment.")
+        raise ExampleError(
+            "This block is not a shell command, and has no 'example' comment."
+        )
     elif "starts" not in example.clauses:
         _run(example, terminal, server)
 
@@ -28,38 +36,73 @@ def _run(example: Example, terminal: Terminal, server: Server) -> None:
         server.save_policy()
     for action in example.actions:
         if action.is_first and not server.try_action(action):
-            raise ExampleError(f"There is no request that {action.person} can {action.verb}.")
+            raise ExampleError(
+                f"There is no request that {action.person} can {action.verb}."
+            )
 
-    token = server.token_of(example.clauses["as"]) if "as" in example.clauses else None
-    typed = server.token_of(example.clauses["paste"]) + "\n" if "paste" in example.clauses else ""
+    token = (
+        server.token_of(example.clauses["as"])
+        if "as" in example.clauses
+        else None
+    )
+    typed = (
+        server.token_of(example.clauses["paste"]) + "\n"
+        if "paste" in example.clauses
+        else ""
+    )
     terminal.start(_for_server(example.code, server), token, typed)
     for action in example.actions:
         if not action.is_first:
-            # A person needs the link, so the command has printed it before anyone votes.
-            if example.output is not None and "/approvals/" in example.output.code and example.output.language == "text":
-                terminal.wait_until(lambda: "/approvals/" in terminal.output, "a link to the request")
-            terminal.wait_until(partial(server.try_action, action), f"a request that {action.person} can {action.verb}")
-    terminal.wait_until(lambda: terminal.exit_code is not None, "the command to end")
+            # A person needs the link, so the command has printed it before
+            # anyone votes.
+            if (
+                example.output is not None
+                and "/approvals/" in example.output.code
+                and example.output.language == "text"
+            ):
+                terminal.wait_until(
+                    lambda: "/approvals/" in terminal.output,
+                    "a link to the request",
+                )
+            terminal.wait_until(
+                partial(server.try_action, action),
+                f"a request that {action.person} can {action.verb}",
+            )
+    terminal.wait_until(
+        lambda: terminal.exit_code is not None, "the command to end"
+    )
 
     if terminal.exit_code != int(example.clauses.get("exit", "0")):
-        raise ExampleError(f"The command exited with {terminal.exit_code}, and printed:\n{terminal.output}")
+        raise ExampleError(
+            f"The command exited with {terminal.exit_code}, and"
+            f" printed:\n{terminal.output}"
+        )
     if shown := example.output:
         matches = json_matches if shown.language == "json" else text_matches
         if not matches(shown.code, terminal.output):
-            raise ExampleError(f"The page shows:\n{shown.code}The command printed:\n{terminal.output}")
+            raise ExampleError(
+                f"The page shows:\n{shown.code}The command"
+                f" printed:\n{terminal.output}"
+            )
 
 
 def _check_reference(page: Path, example: Example) -> None:
     if file := example.clauses.get("excerpt of"):
-        if _without_spaces(example.code) not in _without_spaces((ROOT / file).read_text(encoding="utf-8")):
+        if _without_spaces(example.code) not in _without_spaces(
+            (ROOT / file).read_text(encoding="utf-8")
+        ):
             raise ExampleError(f"{file} does not contain this block.")
     if test := example.clauses.get("tested by"):
-        if page.relative_to(ROOT).as_posix() not in (ROOT / test).read_text(encoding="utf-8"):
+        if page.relative_to(ROOT).as_posix() not in (ROOT / test).read_text(
+            encoding="utf-8"
+        ):
             raise ExampleError(f"{test} does not read this page.")
 
 
 def _for_server(code: str, server: Server) -> str:
-    return code.replace("https://approvals.example.com", server.url).replace("http://localhost:8080", server.url)
+    return code.replace("https://approvals.example.com", server.url).replace(
+        "http://localhost:8080", server.url
+    )
 
 
 def _without_spaces(text: str) -> str:

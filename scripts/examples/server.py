@@ -1,4 +1,5 @@
-"""The demo server that all examples share, and the people who use its pages."""
+"""The demo server that all examples share, and the people who use its
+pages."""
 
 import base64
 import hashlib
@@ -15,7 +16,8 @@ from .page import ROOT, Action, ExampleError
 
 POLICY = "production-deploy"
 
-# The Deploy template, as the tutorial saves it. Every other page starts with this policy.
+# The Deploy template, as the tutorial saves it. Every other page starts with
+# this policy.
 POLICY_DOCUMENT = {
     "description": "Deploy to production.",
     "requesters": ["service:ci"],
@@ -40,67 +42,141 @@ class Server:
         self._keys: dict[str, str] = {}
         self._demo_requests: set[str] = set()
         self._demo_policies: set[str] = set()
-        people = json.loads((ROOT / "src/Approvals.Host/Demo/demo.json").read_text(encoding="utf-8"))["people"]
-        self._people = {person["name"].split("@")[0]: person for person in people}
+        people = json.loads(
+            (ROOT / "src/Approvals.Host/Demo/demo.json").read_text(
+                encoding="utf-8"
+            )
+        )["people"]
+        self._people = {
+            person["name"].split("@")[0]: person for person in people
+        }
 
     @property
     def settings(self) -> dict[str, str]:
         """With the signing key, tokens can replace the reader's browser."""
-        return {"ASPNETCORE_URLS": self.url, "Auth__Jwt__SigningKey": self._signing_key}
+        return {
+            "ASPNETCORE_URLS": self.url,
+            "Auth__Jwt__SigningKey": self._signing_key,
+        }
 
     def remember_demo_data(self) -> None:
-        self._demo_requests = {request["id"] for request in self._list("approvals/pending?limit=200")}
-        self._demo_policies = {policy["name"] for policy in self._list("policies")}
+        self._demo_requests = {
+            request["id"]
+            for request in self._list("approvals/pending?limit=200")
+        }
+        self._demo_policies = {
+            policy["name"] for policy in self._list("policies")
+        }
 
     def reset(self) -> None:
-        """Returns to the state after the tutorial, so that each page works by itself."""
+        """Returns to the state after the tutorial, so that each page works by
+        itself."""
         for request in self._list("approvals/pending?limit=200"):
             if request["id"] not in self._demo_requests:
-                self._call(_OPERATOR, "POST", f"approvals/{request['id']}/cancel", '{"reason": "The page has ended."}')
+                self._call(
+                    _OPERATOR,
+                    "POST",
+                    f"approvals/{request['id']}/cancel",
+                    '{"reason": "The page has ended."}',
+                )
         for kind in ("freeze-schedules", "freezes"):
             for item in self._list(kind):
                 self._call(_OPERATOR, "DELETE", f"{kind}/{item['id']}")
         for allowance in self._list("allowances?all=true"):
             if allowance["policy"]["name"] not in self._demo_policies:
-                self._call(_OPERATOR, "DELETE", f"approvals/{allowance['id']}/allowance")
+                self._call(
+                    _OPERATOR,
+                    "DELETE",
+                    f"approvals/{allowance['id']}/allowance",
+                )
         for policy in self._list("policies"):
             if policy["name"] not in self._demo_policies | {POLICY}:
                 self._call(_OPERATOR, "DELETE", f"policies/{policy['name']}")
         self.save_policy()
 
     def save_policy(self) -> None:
-        self._call(_OPERATOR, "PUT", f"policies/{POLICY}", json.dumps(POLICY_DOCUMENT))
+        self._call(
+            _OPERATOR, "PUT", f"policies/{POLICY}", json.dumps(POLICY_DOCUMENT)
+        )
 
     def token_of(self, name: str) -> str:
-        """The token of a person in the demo, or else an API key of the service with this name."""
+        """The token of a person in the demo, or else an API key of the service
+        with this name."""
         if person := self._people.get(name):
-            claims = {"sub": person["name"], "roles": person["roles"], "groups": person["groups"], "exp": int(time.time()) + 3600}
-            signed = f"{_encode(json.dumps({'alg': 'HS256', 'typ': 'JWT'}).encode())}.{_encode(json.dumps(claims).encode())}"
-            return f"{signed}.{_encode(hmac.digest(self._signing_key.encode(), signed.encode(), hashlib.sha256))}"
+            claims = {
+                "sub": person["name"],
+                "roles": person["roles"],
+                "groups": person["groups"],
+                "exp": int(time.time()) + 3600,
+            }
+            return _sign(claims, self._signing_key)
         if name not in self._keys:
-            self._keys[name] = self._call(_OPERATOR, "POST", "keys", json.dumps({"name": name, "roles": ["requester"]}))["key"]
+            self._keys[name] = self._call(
+                _OPERATOR,
+                "POST",
+                "keys",
+                json.dumps({"name": name, "roles": ["requester"]}),
+            )["key"]
         return self._keys[name]
 
     def try_action(self, action: Action) -> bool:
-        """Acts on the newest request that an example created. Returns false if there is none that this person can act on yet."""
-        queries = {"revoke": "history?status=approved", "override": "pending?", "cancel": "pending?"}
-        requests = self._list(f"approvals/{queries.get(action.verb, 'pending?mine=true')}&limit=200", action.person)
-        ids = [request["id"] for request in requests if request["id"] not in self._demo_requests]
+        """Acts on the newest request that an example created. Returns false if
+        there is none that this person can act on yet."""
+        queries = {
+            "revoke": "history?status=approved",
+            "override": "pending?",
+            "cancel": "pending?",
+        }
+        query = queries.get(action.verb, "pending?mine=true")
+        requests = self._list(f"approvals/{query}&limit=200", action.person)
+        ids = [
+            request["id"]
+            for request in requests
+            if request["id"] not in self._demo_requests
+        ]
         if ids:
-            self._call(action.person, "POST", f"approvals/{max(ids)}/{action.verb}", action.body)
+            self._call(
+                action.person,
+                "POST",
+                f"approvals/{max(ids)}/{action.verb}",
+                action.body,
+            )
         return bool(ids)
 
-    def _list(self, path: str, person: str = _OPERATOR) -> list[dict[str, Any]]:
+    def _list(
+        self, path: str, person: str = _OPERATOR
+    ) -> list[dict[str, Any]]:
         return list(self._call(person, "GET", path)["items"])
 
-    def _call(self, person: str, method: str, path: str, body: str | None = None) -> Any:
-        headers = {"Authorization": f"Bearer {self.token_of(person)}", "Content-Type": "application/json"}
-        request = urllib.request.Request(f"{self.url}/api/{path}", body.encode() if body else None, headers, method=method)
+    def _call(
+        self, person: str, method: str, path: str, body: str | None = None
+    ) -> Any:
+        headers = {
+            "Authorization": f"Bearer {self.token_of(person)}",
+            "Content-Type": "application/json",
+        }
+        request = urllib.request.Request(
+            f"{self.url}/api/{path}",
+            body.encode() if body else None,
+            headers,
+            method=method,
+        )
         try:
             with _OPENER.open(request, timeout=60) as response:
                 return json.loads(response.read() or "null")
         except urllib.error.HTTPError as error:
-            raise ExampleError(f"{method} /api/{path} by {person} returned {error.code}: {error.read().decode()}") from None
+            raise ExampleError(
+                f"{method} /api/{path} by {person} returned {error.code}:"
+                f" {error.read().decode()}"
+            ) from None
+
+
+def _sign(claims: dict[str, Any], key: str) -> str:
+    """Creates a JSON Web Token."""
+    parts = [{"alg": "HS256", "typ": "JWT"}, claims]
+    signed = ".".join(_encode(json.dumps(part).encode()) for part in parts)
+    signature = hmac.digest(key.encode(), signed.encode(), hashlib.sha256)
+    return f"{signed}.{_encode(signature)}"
 
 
 def _encode(data: bytes) -> str:

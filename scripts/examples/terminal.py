@@ -1,4 +1,5 @@
-"""A reader's terminal: a Git checkout, and a Bash session that keeps its variables from one command to the next."""
+"""A reader's terminal: a Git checkout, and a Bash session that keeps its
+variables from one command to the next."""
 
 import contextlib
 import os
@@ -25,7 +26,10 @@ _save() {{
   declare -f
   printf 'cd %q\\n' "$PWD"
   for _name in $(compgen -v); do
-    case $_name in _* | BASH* | FUNCNAME | PIPESTATUS) ;; *) [[ $_initial == *" $_name "* ]] || declare -p "$_name" ;; esac
+    case $_name in
+      _* | BASH* | FUNCNAME | PIPESTATUS) ;;
+      *) [[ $_initial == *" $_name "* ]] || declare -p "$_name" ;;
+    esac
   done
 }}
 trap '_save >{state}' EXIT
@@ -36,23 +40,55 @@ set -eo pipefail
 
 
 class Terminal:
-    def __init__(self, folder: Path, release: Path, variables: dict[str, str]) -> None:
+    def __init__(
+        self, folder: Path, release: Path, variables: dict[str, str]
+    ) -> None:
         self.checkout = folder / "shop"
         self._folder = folder
         self._processes: list[subprocess.Popen[bytes]] = []
         self.checkout.mkdir(parents=True)
-        # Other variables are left out, because a CI platform's variables change what the clients send.
-        inherited = {name: os.environ[name] for name in ("PATH", "DOTNET_ROOT", "LD_LIBRARY_PATH") if name in os.environ}
-        self._environment = inherited | {"HOME": str(folder), "TMPDIR": str(folder), "LANG": "C.UTF-8", "TZ": "UTC"} | variables
-        self._environment["CHECKPOINT_DISABLE"] = "1"  # Otherwise, Terraform asks its vendor for the latest version.
-        (folder / ".gitconfig").write_text("[user]\nname = Bob\nemail = bob@example.com\n[init]\ndefaultBranch = main\n")
+        # Other variables are left out, because a CI platform's variables
+        # change what the clients send.
+        inherited = {
+            name: os.environ[name]
+            for name in ("PATH", "DOTNET_ROOT", "LD_LIBRARY_PATH")
+            if name in os.environ
+        }
+        self._environment = (
+            inherited
+            | {
+                "HOME": str(folder),
+                "TMPDIR": str(folder),
+                "LANG": "C.UTF-8",
+                "TZ": "UTC",
+            }
+            | variables
+        )
+        self._environment["CHECKPOINT_DISABLE"] = (
+            "1"  # Otherwise, Terraform asks its vendor for the latest version.
+        )
+        (folder / ".gitconfig").write_text(
+            "[user]\nname = Bob\nemail ="
+            " bob@example.com\n[init]\ndefaultBranch = main\n"
+        )
         for file in release.iterdir():
             (self.checkout / file.name).symlink_to(file)
 
     def create_repository(self) -> None:
         self.save("deploy.sh", '#!/bin/sh\necho "Deploying"\n')
-        for arguments in ("init", "remote add origin https://github.com/example/shop.git", "add deploy.sh", "commit -m 'Add a deploy script'"):
-            subprocess.run(["git", *shlex.split(arguments)], cwd=self.checkout, env=self._environment, check=True, capture_output=True)
+        for arguments in (
+            "init",
+            "remote add origin https://github.com/example/shop.git",
+            "add deploy.sh",
+            "commit -m 'Add a deploy script'",
+        ):
+            subprocess.run(
+                ["git", *shlex.split(arguments)],
+                cwd=self.checkout,
+                env=self._environment,
+                check=True,
+                capture_output=True,
+            )
 
     def save(self, name: str, content: str) -> None:
         file = self.checkout / name
@@ -61,24 +97,45 @@ class Terminal:
         if content.startswith("#!"):
             file.chmod(0o755)
 
-    def start(self, code: str, token: str | None = None, typed: str = "") -> None:
-        """Starts a command. A token replaces APPROVALS_TOKEN for this command only."""
+    def start(
+        self, code: str, token: str | None = None, typed: str = ""
+    ) -> None:
+        """Starts a command. A token replaces APPROVALS_TOKEN for this command
+        only."""
         script = self._folder / "command.sh"
-        script.write_text(_SCRIPT.format(
-            state=shlex.quote(str(self._folder / "state.sh")),
-            set_token=f"export APPROVALS_TOKEN={token}" if token else "",
-            restore_token="APPROVALS_TOKEN=$_token" if token else "",
-            code=code), encoding="utf-8")
+        script.write_text(
+            _SCRIPT.format(
+                state=shlex.quote(str(self._folder / "state.sh")),
+                set_token=f"export APPROVALS_TOKEN={token}" if token else "",
+                restore_token="APPROVALS_TOKEN=$_token" if token else "",
+                code=code,
+            ),
+            encoding="utf-8",
+        )
         (self._folder / "input").write_text(typed)
-        with (self._folder / "input").open("rb") as keyboard, (self._folder / "output").open("wb") as screen:
-            self._processes.append(subprocess.Popen(
-                ["bash", script], cwd=self.checkout, env=self._environment, stdin=keyboard, stdout=screen, stderr=screen,
-                start_new_session=True))
+        with (self._folder / "input").open("rb") as keyboard, (
+            self._folder / "output"
+        ).open("wb") as screen:
+            self._processes.append(
+                subprocess.Popen(
+                    ["bash", script],
+                    cwd=self.checkout,
+                    env=self._environment,
+                    stdin=keyboard,
+                    stdout=screen,
+                    stderr=screen,
+                    start_new_session=True,
+                )
+            )
 
     @property
     def output(self) -> str:
         file = self._folder / "output"
-        return file.read_text(encoding="utf-8", errors="replace") if file.exists() else ""
+        return (
+            file.read_text(encoding="utf-8", errors="replace")
+            if file.exists()
+            else ""
+        )
 
     @property
     def exit_code(self) -> int | None:
@@ -92,7 +149,9 @@ class Terminal:
             if condition():
                 return
             if has_ended or time.monotonic() > deadline:
-                raise ExampleError(f"Expected {goal}. The command printed:\n{self.output}")
+                raise ExampleError(
+                    f"Expected {goal}. The command printed:\n{self.output}"
+                )
             time.sleep(0.05)
 
     def close(self) -> None:
