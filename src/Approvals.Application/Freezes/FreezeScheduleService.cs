@@ -40,7 +40,7 @@ public sealed class FreezeScheduleService(
 
         await RequireUpgradedNodesAsync(cancellationToken);
         var (stored, isNew) = await store.AddAsync(schedule, call, cancellationToken);
-        if (!isNew && !IsRetry(schedule, stored))
+        if (!isNew && !schedule.IsSameAs(stored))
             return Refuse(Refusal.KeyReused);
 
         var listed = await DescribeAsync([stored], caller, cancellationToken);
@@ -64,9 +64,6 @@ public sealed class FreezeScheduleService(
     }
 
     private static ScheduleResult Refuse(Refusal refusal) => new(null, refusal, Changed: false);
-
-    private static bool IsRetry(FreezeSchedule sent, FreezeSchedule stored) =>
-        sent.HasSameReasonAndScope(stored) && sent.TimeZone == stored.TimeZone && sent.Weekly.SequenceEqual(stored.Weekly);
 
     private async Task RequireUpgradedNodesAsync(CancellationToken cancellationToken)
     {

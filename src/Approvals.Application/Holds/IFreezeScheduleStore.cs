@@ -9,7 +9,7 @@ public interface IFreezeScheduleStore
     /// <summary>Reads the schedules that have not been removed, oldest first.</summary>
     Task<IReadOnlyList<FreezeSchedule>> ListAsync(CancellationToken cancellationToken);
 
-    /// <summary>Adds a schedule and its first occurrences, unless its ID exists.</summary>
+    /// <summary>Adds a schedule and its first occurrences, unless its ID or an identical schedule exists.</summary>
     /// <returns>The stored schedule.</returns>
     Task<(FreezeSchedule Schedule, bool IsNew)> AddAsync(FreezeSchedule schedule, AdminCall call, CancellationToken cancellationToken);
 

@@ -19,6 +19,12 @@ public sealed record FreezeSchedule : FreezeTerms
     /// <summary>The length of the longest occurrence in a week without a clock change.</summary>
     public TimeSpan LongestOccurrence => WeeklySpan.Merge(Weekly).Max(span => span.Length);
 
+    /// <summary>True if both plan the same freezes. The order of policies and spans does not matter.</summary>
+    public bool IsSameAs(FreezeSchedule other) =>
+        HasSameReasonAndScope(other)
+        && TimeZone == other.TimeZone
+        && WeeklySpan.Merge(Weekly).ToHashSet().SetEquals(WeeklySpan.Merge(other.Weekly));
+
     /// <summary>The current occurrence and those that start within the <see cref="Horizon"/>, earliest first.</summary>
     /// <remarks>A local time that is skipped or occurs twice is read in the way that makes the freeze longer.</remarks>
     /// <returns>An empty list if this machine does not know the time zone.</returns>

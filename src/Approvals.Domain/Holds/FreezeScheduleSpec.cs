@@ -28,7 +28,7 @@ public sealed record FreezeScheduleSpec
     public FreezeSchedule? Read(Guid id, Principal by, DateTimeOffset now, ValidationErrors errors)
     {
         var terms = new FreezeSpec { Reason = Reason, Policies = Policies, Except = Except }.Read(id, by, now, errors);
-        if (LocalTime.FindError(TimeZone) is { } zoneError)
+        if (LocalTime.FindLocationError(TimeZone) is { } zoneError)
             errors.Add("timeZone", zoneError);
         var weekly = ReadSpans(errors);
         if (terms is null || errors.Any)

@@ -24,6 +24,6 @@ public abstract record FreezeTerms
 
     public bool HasSameReasonAndScope(FreezeTerms other) =>
         Reason == other.Reason
-        && (Policies ?? []).SequenceEqual(other.Policies ?? [], StringComparer.Ordinal)
-        && Except.SequenceEqual(other.Except, StringComparer.Ordinal);
+        && (Policies ?? []).ToHashSet(StringComparer.Ordinal).SetEquals(other.Policies ?? [])
+        && Except.ToHashSet(StringComparer.Ordinal).SetEquals(other.Except);
 }

@@ -27,12 +27,13 @@ public static class LocalTime
     /// <summary>
     /// A sentence that says what is wrong with the name, and which name may have been meant. Null if it is the name of a time zone.
     /// </summary>
-    public static string? FindError(string? name)
-    {
-        if (Zone(name) is not null)
-            return null;
-        return "Must be a time zone, such as Europe/Berlin." + (SuggestionFor(name) is { } suggestion ? $" Did you mean {suggestion}?" : "");
-    }
+    public static string? FindError(string? name) =>
+        Zone(name) is null ? WithSuggestion("Must be a time zone, such as Europe/Berlin.", name) : null;
+
+    /// <summary>Like <see cref="FindError"/>, but also refuses abbreviations such as EST, which can ignore daylight saving time.</summary>
+    internal static string? FindLocationError(string? name) => Zone(name) is { } zone && IsLocationOrUtc(zone.Id)
+        ? null
+        : WithSuggestion("Must be UTC or an Area/Location name, such as Europe/Berlin or America/New_York.", name);
 
     /// <summary>The instant of a local time, in UTC; null if it is outside the range of <see cref="DateTimeOffset"/>.</summary>
     /// <param name="last">Which instant to take if the local time occurs twice: true for the later one.</param>
@@ -91,6 +92,11 @@ public static class LocalTime
         && !name.Contains("//", StringComparison.Ordinal) && !name.StartsWith("posix/", StringComparison.Ordinal) && !name.StartsWith("right/", StringComparison.Ordinal)
         && !NoZones.Contains(name);
 
+    private static bool IsLocationOrUtc(string name) => name.Contains('/', StringComparison.Ordinal) || name == "UTC";
+
+    private static string WithSuggestion(string error, string? name) =>
+        SuggestionFor(name) is { } suggestion ? $"{error} Did you mean {suggestion}?" : error;
+
     private static string? SuggestionFor(string? name)
     {
         if (string.IsNullOrWhiteSpace(name) || name.Length > MaxName)
@@ -107,7 +113,7 @@ public static class LocalTime
         public static readonly IReadOnlyList<string> All =
         [
             .. TimeZoneInfo.GetSystemTimeZones().Select(zone => zone.Id).Where(IsName)
-                .Where(id => id.Contains('/', StringComparison.Ordinal) || id == "UTC").Order(StringComparer.Ordinal),
+                .Where(IsLocationOrUtc).Order(StringComparer.Ordinal),
         ];
     }
 }

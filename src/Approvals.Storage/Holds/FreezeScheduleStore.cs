@@ -42,6 +42,9 @@ internal sealed class FreezeScheduleStore(SqlDatabase database, ILogger<FreezeSc
                 var write = await FreezeWrite.BeginAsync(connection, database.Dialect, cancellationToken);
                 if (await FindAsync(connection, schedule.Id, cancellationToken) is { } existing)
                     return (existing, false);
+                // A duplicate would keep holding the requests after one of its occurrences is lifted.
+                if ((await ListWithLocksAsync(connection, cancellationToken)).FirstOrDefault(schedule.IsSameAs) is { } identical)
+                    return (identical, false);
 
                 await InsertAsync(connection, schedule, cancellationToken);
                 var started = await InsertMissingAsync(connection, write, [schedule], cancellationToken);
@@ -83,8 +86,7 @@ internal sealed class FreezeScheduleStore(SqlDatabase database, ILogger<FreezeSc
             {
                 var write = await FreezeWrite.BeginAsync(connection, database.Dialect, cancellationToken);
                 // The row locks keep a concurrent erasure from missing a name that is copied into a new occurrence.
-                var sql = $"{Unremoved} ORDER BY id {database.Dialect.Lock("FOR SHARE")}";
-                var schedules = await connection.QueryAsync(sql, null, Read, cancellationToken);
+                var schedules = await ListWithLocksAsync(connection, cancellationToken);
                 var started = await InsertMissingAsync(connection, write, schedules, cancellationToken);
                 await log.WriteAsync(connection, new AdminCall(ServerNames.Server), started, cancellationToken);
             },
@@ -130,6 +132,9 @@ internal sealed class FreezeScheduleStore(SqlDatabase database, ILogger<FreezeSc
         var sql = $"SELECT {Columns} FROM freeze_schedules WHERE id = @id {database.Dialect.Lock("FOR SHARE")}";
         return (await connection.QueryAsync(sql, new { id }, Read, token)).SingleOrDefault();
     }
+
+    private async Task<IReadOnlyList<FreezeSchedule>> ListWithLocksAsync(DbConnection connection, CancellationToken token) =>
+        await connection.QueryAsync($"{Unremoved} ORDER BY id {database.Dialect.Lock("FOR SHARE")}", null, Read, token);
 
     private async Task<bool> IsAnyMissingAsync(DbConnection connection, CancellationToken token)
     {

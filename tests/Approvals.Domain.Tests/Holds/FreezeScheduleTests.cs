@@ -1,7 +1,6 @@
 using System.Globalization;
 using Approvals.Domain.Holds;
 using Approvals.Domain.Requests;
-using static Approvals.Domain.Tests.Holds.HoldSteps;
 
 namespace Approvals.Domain.Tests.Holds;
 
@@ -75,6 +74,9 @@ public sealed class FreezeScheduleTests
 
     [Theory]
     [InlineData("Berlin", "fri 16:00-mon 08:00", "timeZone")]
+    [InlineData("EST", "fri 16:00-mon 08:00", "timeZone")]
+    [InlineData("CET", "fri 16:00-mon 08:00", "timeZone")]
+    [InlineData("EST5EDT", "fri 16:00-mon 08:00", "timeZone")]
     [InlineData("UTC", "16:00-mon 08:00", "weekly[0].from")]
     [InlineData("UTC", "fry 16:00-mon 08:00", "weekly[0].from")]
     [InlineData("UTC", "fri 16:00-mon 24:00", "weekly[0].until")]
@@ -90,15 +92,18 @@ public sealed class FreezeScheduleTests
     }
 
     [Fact]
-    public void Hold_is_described_by_the_last_freeze_that_follows_without_a_gap()
+    public void Schedules_are_the_same_if_they_plan_the_same_freezes()
     {
-        var weekend = Holiday with { Id = Guid.NewGuid(), Reason = "Weekend", From = Holiday.Until!.Value, Until = Start.AddDays(2) };
-        var later = weekend with { Id = Guid.NewGuid(), From = weekend.Until!.Value.AddMinutes(1), Until = Start.AddDays(3) };
-        var held = Given(During(Holiday, weekend, later), Requested(), Approved(Ann));
+        var schedule = Schedule("UTC", "fri 16:00-mon 08:00", "wed 18:00-thu 08:00") with { Policies = ["api", "web"] };
+        var rewritten = Schedule("UTC", "Wednesday 18:00-thu 8:00", "fri 16:00-sun 00:00", "sun 00:00-mon 08:00");
 
-        var last = held.Freezes.LastAdjoining(held.CurrentView().Hold!, held.Approval!);
-
-        (last.Reason, last.Until).ShouldBe(("Weekend", weekend.Until));
+        schedule.IsSameAs(rewritten with { Policies = ["web", "api"] }).ShouldBeTrue();
+        FreezeSchedule[] others =
+        [
+            schedule with { Reason = "Nights" }, schedule with { TimeZone = "Europe/Berlin" }, schedule with { Policies = ["api"] },
+            schedule with { Policies = null, Except = ["api", "web"] }, schedule with { Weekly = [schedule.Weekly[0]] },
+        ];
+        others.ShouldAllBe(other => !schedule.IsSameAs(other));
     }
 
     private static FreezeScheduleSpec Spec(string zone, params string[] spans) => new()

@@ -81,6 +81,17 @@ public sealed class FreezeScheduleApiTests(RedeemTests.Nodes nodes) : IClassFixt
         (await nodes.Two.PostAsync(Ann, Route, Body)).Expect(403);
     }
 
+    [Fact]
+    public async Task Identical_schedule_is_created_once_until_it_is_removed()
+    {
+        var replies = await Task.WhenAll(nodes.One.PostAsync(Root, Route, Body), nodes.Two.PostAsync(Root, Route, Body));
+
+        var id = replies.Select(reply => reply.String("id")).Distinct().ShouldHaveSingleItem();
+        (await nodes.One.PostAsync(Root, Route, Body)).Expect(200).String("id").ShouldBe(id);
+        (await nodes.Two.SendAsync(Root, HttpMethod.Delete, $"{Route}/{id}")).Expect(204);
+        (await nodes.One.PostAsync(Root, Route, Body)).Expect(201).String("id").ShouldNotBe(id);
+    }
+
     private Task<Reply> PutPolicyAsync(TimeSpan validity) => nodes.One.SendAsync(Root, HttpMethod.Put, "/api/policies/" + policy, new
     {
         requesters = (string[])[$"user:{Ci.Name}"],
