@@ -12,14 +12,15 @@ public sealed record FreezeSet(long Changes, IReadOnlyList<Freeze> All)
 
     /// <summary>The active freezes that apply to a pending request or a valid approval, used or not.</summary>
     public IEnumerable<Freeze> Covering(Approval approval, DateTimeOffset now) =>
-        All.Count > 0 && CanBeFrozen(approval, now) ? ApplyingTo(approval, now) : [];
+        All.Count > 0 && CanBeFrozen(approval, now) ? ActiveAt(now).Where(freeze => AppliesTo(approval, freeze)) : [];
 
-    /// <summary>The current hold of a pending request that ends last; null if there is none.</summary>
-    public Hold? HoldOf(Approval approval, DateTimeOffset now) => LongestHoldOf(approval, now)?.Hold;
+    /// <summary>The hold of a pending request that ends last, including freezes that follow without a gap; null if there is none.</summary>
+    public Hold? HoldOf(Approval approval, DateTimeOffset now) =>
+        approval is Approval.Pending ? LaterOfStartTimeAnd(LastFreezeOf(approval, now), approval, now)?.Hold : null;
 
     /// <summary>The freeze that keeps anything from starting under a valid approval, including a retry or a later job.</summary>
     public Hold? StartHoldOf(Approval approval, DateTimeOffset now) =>
-        approval is Approval.Decided && LongestFreezeOf(approval, now) is { } freeze
+        approval is Approval.Decided && LastFreezeOf(approval, now) is { } freeze
             ? new Hold(HoldKind.Freeze, freeze.Reason, freeze.Until, Ready: true)
             : null;
 
@@ -32,12 +33,13 @@ public sealed record FreezeSet(long Changes, IReadOnlyList<Freeze> All)
         return !hasTimedOut && HoldOf(approval, now) is { Ready: true } && Without(freeze).HoldOf(approval, now) is null;
     }
 
-    /// <summary>The last of the freezes that follow a freeze's hold without a gap, for text that says how long a request waits.</summary>
-    public Hold LastAdjoining(Hold hold, Approval approval)
+    /// <summary>When the first requests in a freeze's scope stop being frozen, given the freezes that follow it without a gap.</summary>
+    /// <returns>Null if all of them are frozen until a lift.</returns>
+    public DateTimeOffset? EndOfScope(Freeze freeze)
     {
-        while (hold is { Kind: HoldKind.Freeze, Until: { } end } && LongestFreezeOf(approval, end) is { } next)
-            hold = hold with { Reason = next.Reason, Until = next.Until };
-        return hold;
+        // Null also stands for every policy that no freeze names.
+        HashSet<string?> policies = [null, .. All.SelectMany(other => other.Policies ?? other.Except)];
+        return policies.Where(freeze.Covers).Min(policy => LastAdjoining(freeze, next => next.Covers(policy)).Until);
     }
 
     /// <summary>When a freeze next starts or ends; null if no such time is known.</summary>
@@ -45,18 +47,9 @@ public sealed record FreezeSet(long Changes, IReadOnlyList<Freeze> All)
 
     internal DateTimeOffset? LastChangeUntil(DateTimeOffset now) => Boundaries().Where(time => time <= now).Max();
 
-    internal (Hold Hold, Guid? Freeze)? LongestHoldOf(Approval approval, DateTimeOffset now)
-    {
-        if (approval is not Approval.Pending)
-            return null;
-
-        var isReady = approval.Ready is not null;
-        var freeze = LongestFreezeOf(approval, now);
-        var start = approval.Request.NotBefore;
-        if (start > now && (freeze is null || freeze.Until < start))
-            return (new Hold(HoldKind.StartTime, null, start, isReady), null);
-        return freeze is null ? null : (new Hold(HoldKind.Freeze, freeze.Reason, freeze.Until, isReady), freeze.Id);
-    }
+    /// <summary>The hold whose end wakes a ready request. It ignores later freezes, because they can be lifted before they begin.</summary>
+    internal (Hold Hold, Guid? Freeze)? LongestHoldOf(Approval approval, DateTimeOffset now) =>
+        approval is Approval.Pending ? LaterOfStartTimeAnd(Longest(Covering(approval, now)), approval, now) : null;
 
     /// <summary>The last of the holds that follow each other without a gap from now on. Ignores freezes whose end is unknown.</summary>
     internal Hold? LastKnownHoldOf(Approval approval, DateTimeOffset now)
@@ -77,12 +70,30 @@ public sealed record FreezeSet(long Changes, IReadOnlyList<Freeze> All)
         _ => false,
     };
 
-    private Freeze? LongestFreezeOf(Approval approval, DateTimeOffset now) =>
-        Covering(approval, now).MaxBy(freeze => freeze.Until ?? DateTimeOffset.MaxValue);
+    private static (Hold Hold, Guid? Freeze)? LaterOfStartTimeAnd(Freeze? freeze, Approval pending, DateTimeOffset now)
+    {
+        var isReady = pending.Ready is not null;
+        var start = pending.Request.NotBefore;
+        if (start > now && (freeze is null || freeze.Until < start))
+            return (new Hold(HoldKind.StartTime, null, start, isReady), null);
+        return freeze is null ? null : (new Hold(HoldKind.Freeze, freeze.Reason, freeze.Until, isReady), freeze.Id);
+    }
 
-    private IEnumerable<Freeze> ApplyingTo(Approval approval, DateTimeOffset now) => ActiveAt(now)
-        .Where(freeze => freeze.Covers(approval.Request.Policy?.Name))
-        .Where(freeze => !approval.Exemptions.Any(exemption => exemption.Freezes.Contains(freeze.Id)));
+    private static Freeze? Longest(IEnumerable<Freeze> freezes) => freezes.MaxBy(freeze => freeze.Until ?? DateTimeOffset.MaxValue);
+
+    private static bool AppliesTo(Approval approval, Freeze freeze) =>
+        freeze.Covers(approval.Request.Policy?.Name) && !approval.Exemptions.Any(exemption => exemption.Freezes.Contains(freeze.Id));
+
+    private Freeze? LastFreezeOf(Approval approval, DateTimeOffset now) =>
+        Longest(Covering(approval, now)) is { } current ? LastAdjoining(current, next => AppliesTo(approval, next)) : null;
+
+    /// <summary>The only answer to "until when?": the last of the applicable freezes that follow this one without a gap.</summary>
+    private Freeze LastAdjoining(Freeze freeze, Func<Freeze, bool> applies)
+    {
+        while (freeze.Until is { } end && Longest(ActiveAt(end).Where(applies)) is { } next)
+            freeze = next;
+        return freeze;
+    }
 
     private IEnumerable<DateTimeOffset?> Boundaries() => All.SelectMany(freeze => new[] { freeze.PlannedStart, freeze.Until });
 }

@@ -70,7 +70,9 @@ internal static class TimerRules
     private static ApprovalEvent.Decided RejectionAtTimeout(DecisionContext context, SilenceOutcome? outcome)
     {
         var rejection = ApprovalEvent.Decided.Rejection(Cause.Timeout, []);
-        var hold = context.Pending.Ready?.Hold ?? context.ConsultFreezes().HoldOf(context.Pending, context.Now);
+        // A ready request is rejected whatever the freezes are, so its commit does not depend on them.
+        var freezes = context.Pending.Ready is null ? context.ConsultFreezes() : context.Freezes;
+        var hold = freezes?.HoldOf(context.Pending, context.Now) ?? context.Pending.Ready?.Hold;
         var reason = context.Pending is { Request.WindowEnd: { } end } pending && end == pending.Deadline
             ? HoldRules.WindowEnded(end)
             : outcome?.Reason;

@@ -15,7 +15,7 @@ public sealed class HoldSummary
     internal HoldSummary(Approval approval, Hold hold, DateTimeOffset now)
     {
         this.approval = approval;
-        this.hold = approval.Freezes?.LastAdjoining(hold, approval) ?? hold;
+        this.hold = hold;
         this.now = now;
     }
 

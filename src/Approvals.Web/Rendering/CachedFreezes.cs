@@ -9,12 +9,17 @@ internal static class CachedFreezes
 {
     public static FreezeSet KnownFreezes(this HttpContext context) => context.RequestServices.GetRequiredService<FreezeCache>().Current;
 
-    /// <summary>The freezes that are in force, with the broadest first.</summary>
+    /// <summary>The freezes that are in force, with the broadest first, and the longest first among equals.</summary>
     public static IReadOnlyList<Freeze> ActiveFreezes(this HttpContext context)
     {
         var clock = context.DatabaseClock();
         if (!clock.IsKnown)
             return [];
-        return [.. context.KnownFreezes().ActiveAt(clock.Now).OrderBy(freeze => (freeze.Policies is not null, freeze.Except.Count))];
+        return
+        [
+            .. context.KnownFreezes().ActiveAt(clock.Now)
+                .OrderBy(freeze => (freeze.Policies is not null, freeze.Except.Count))
+                .ThenByDescending(freeze => freeze.Until ?? DateTimeOffset.MaxValue),
+        ];
     }
 }

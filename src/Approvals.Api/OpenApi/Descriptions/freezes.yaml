@@ -32,7 +32,8 @@ FreezeScheduleSpec:
     policies: The names of 1 to 200 policies whose requests to hold. If omitted, the schedule covers all requests, subject to `except`.
     except: The names of up to 200 policies whose requests are not held. Cannot be combined with `policies`.
     timeZone: >-
-      The IANA time zone of `weekly`, such as `Europe/Berlin`. If a clock change skips or repeats a time, the longer freeze applies.
+      The time zone of `weekly`: `UTC` or an Area/Location name, such as `Europe/Berlin`. If a clock change skips or repeats a time, the
+      longer freeze applies.
     weekly: The 1 to 14 parts of the week to freeze. Spans that overlap or adjoin become one freeze.
 
 WeeklySpanSpec:
@@ -79,7 +80,9 @@ Hold:
   fields:
     kind: Whether a freeze or a start time causes the delay.
     reason: The operator's explanation of the freeze. Null for a start time.
-    until: The time at which the hold expires. Null if the hold lasts until an operator lifts the freeze.
+    until: >-
+      The time at which the hold expires, including freezes that follow without a gap. Null if the hold lasts until an operator lifts the
+      freeze.
     ready: Whether the request has all the approvals that it needs.
 
 HoldKind:

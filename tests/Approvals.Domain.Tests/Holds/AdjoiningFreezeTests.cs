@@ -1,0 +1,73 @@
+using Approvals.Domain.Holds;
+using static Approvals.Domain.Tests.Holds.HoldSteps;
+
+namespace Approvals.Domain.Tests.Holds;
+
+/// <summary>Every answer to "until when?" includes the freezes that follow without a gap.</summary>
+public sealed class AdjoiningFreezeTests
+{
+    private static readonly Freeze Weekend =
+        Holiday with { Id = Guid.NewGuid(), Reason = "Weekend", From = Holiday.Until!.Value, Until = Start.AddDays(2) };
+
+    [Theory]
+    [InlineData(-60, "Weekend")]
+    [InlineData(0, "Weekend")]
+    [InlineData(1, "Holiday")]
+    public void Hold_is_described_by_the_last_freeze_that_follows_without_a_gap(int gapMinutes, string reason)
+    {
+        Freeze[] freezes = [Holiday, Weekend with { From = Weekend.From.AddMinutes(gapMinutes) }];
+        var expected = new Hold(HoldKind.Freeze, reason, freezes.Single(freeze => freeze.Reason == reason).Until, Ready: true);
+
+        Given(During(freezes), Requested(), Approved(Ann)).CurrentView().Hold.ShouldBe(expected);
+        Given(Requested(Request() with { ValidForMs = 600_000 }), Approved(Ann), During(freezes))
+            .CurrentView().StartHold.ShouldBe(expected);
+        new FreezeSet(1, freezes).EndOfScope(Holiday).ShouldBe(expected.Until);
+    }
+
+    [Fact]
+    public void Freeze_of_another_policy_does_not_extend_the_hold() =>
+        Given(During(Holiday, Weekend with { Policies = ["other"] }), Requested()).CurrentView().Hold!.Until.ShouldBe(Holiday.Until);
+
+    [Fact]
+    public void Start_time_within_the_following_freeze_does_not_end_the_hold() =>
+        Given(During(Holiday, Weekend), Requested(Request() with { NotBefore = Start.AddDays(1) }))
+            .CurrentView().Hold!.Until.ShouldBe(Weekend.Until);
+
+    [Fact]
+    public void Request_is_released_after_the_first_freeze_if_the_following_one_was_lifted()
+    {
+        var held = Given(During(Holiday, Weekend), Requested(), Approved(Ann));
+
+        held.Open().Ready!.Hold.Until.ShouldBe(Holiday.Until);
+        held.When(During(Holiday)).When(Minutes(300)).When(RunDueTimers()).CurrentView().Status.ShouldBe(ApprovalStatus.Approved);
+    }
+
+    [Fact]
+    public void Rejection_names_the_end_of_the_last_freeze() =>
+        Given(During(Holiday, Weekend), Requested(Request() with { ValidForMs = 600_000 }), Approved(Ann), Minutes(10))
+            .When(RunDueTimers()).Decision().Decision.Reason.ShouldEndWith("until 2026-02-02T09:30:00Z. Reason: Weekend");
+
+    [Fact]
+    public void Following_freeze_without_an_end_rejects_no_request_at_its_creation()
+    {
+        var request = Request() with { WaitsForMs = 6 * 3_600_000 };
+
+        Given(During(Holiday, Weekend with { Until = null })).When(Create(request)).Then(Opened()).CurrentView().Hold!.Until.ShouldBeNull();
+        Given(During(Holiday, Weekend)).When(Create(request)).Decision().Decision.Reason.ShouldEndWith("Reason: Weekend");
+    }
+
+    [Fact]
+    public void Scope_stays_frozen_only_while_all_its_policies_do()
+    {
+        var both = Holiday with { Policies = ["api", "web"] };
+        var api = Weekend with { Policies = ["api"] };
+        var allButApi = Weekend with { Except = ["api"], Until = null };
+
+        EndOf(both, api).ShouldBe(Holiday.Until);
+        EndOf(Holiday, allButApi).ShouldBe(Holiday.Until);
+        EndOf(both, api, allButApi).ShouldBe(Weekend.Until);
+        EndOf(Holiday with { Except = ["api"] }, allButApi).ShouldBeNull();
+
+        static DateTimeOffset? EndOf(params Freeze[] freezes) => new FreezeSet(1, freezes).EndOfScope(freezes[0]);
+    }
+}
