@@ -254,8 +254,8 @@ public sealed class ApprovalsClient : IApprovalsClient
     /// <summary>Like <see cref="WaitForDecisionAsync"/>, but also reports holds and comments.</summary>
     internal Task<Approval> WaitAndReportAsync(Approval waiting, Action<string> report, CancellationToken cancellationToken)
     {
-        Hold? last = null;
-        ReportChange(waiting.Hold ?? waiting.StartHold);
+        string? last = null;
+        ReportChange(waiting.HoldText ?? waiting.StartHold?.Describe());
         if (waiting.Status == ApprovalStatus.Pending)
         {
             foreach (var comment in waiting.CommentsOfOthers)
@@ -266,10 +266,10 @@ public sealed class ApprovalsClient : IApprovalsClient
 
         void ReportComment(Comment comment) => report(LogText.Line($"Comment from {comment.By}: {comment.Text}"));
 
-        void ReportChange(Hold? hold)
+        void ReportChange(string? hold)
         {
             if (hold != last)
-                report(hold?.Describe() ?? "The hold has ended.");
+                report(hold ?? "The hold has ended.");
             last = hold;
         }
     }

@@ -38,6 +38,14 @@ export function describeHold({ kind, until, reason }: Hold): string {
   return reason ? `for ${subject}${end}: ${reason}` : `for ${subject}${end}`;
 }
 
+/** The sentence that precedes the hold of a request that has its approvals, and cannot outlast that hold. Otherwise empty. */
+export function describeRejection({ status, hold, deadline }: Approval): string {
+  if (status !== "pending" || !hold?.ready || !deadline) return "";
+  if (hold.until && Date.parse(hold.until) < Date.parse(deadline)) return "";
+  const remedy = hold.kind === "freeze" ? ", unless an operator lifts the freeze or exempts the request" : "";
+  return `The request has its approvals, but will be rejected at ${deadline}${remedy}. `;
+}
+
 /** Servers before 0.3.0 report expiry and revocation only at `/gate`. */
 async function statusAtGate(exchange: Exchange, path: string, approval: Approval, signal?: AbortSignal): Promise<EffectiveStatus> {
   if (approval.status !== "approved") return approval.status;

@@ -1,6 +1,6 @@
 import { loadBuiltins } from "./builtins.js";
 import { canonical, contextHash, isRecord, plain } from "./canonical-json.js";
-import { describeHold } from "./check.js";
+import { describeHold, describeRejection } from "./check.js";
 import { ApprovalsClient, startLoop, type StartOptions, withdraw } from "./client.js";
 import type { Approval, CreateApproval, Preview } from "./contracts.js";
 import { ApprovalsError, Rejected } from "./errors.js";
@@ -232,10 +232,11 @@ export class Gate {
     });
   }
 
-  private readonly print = ({ id, starters, hold }: Approval) => {
+  private readonly print = (approval: Approval) => {
+    const { id, starters, hold } = approval;
     if (starters) console.error(starters.summary);
     console.error(`Waiting for ${this.client.url}/approvals/${id}`);
-    if (hold) console.error(`On hold ${describeHold(hold)}`);
+    if (hold) console.error(`${describeRejection(approval)}On hold ${describeHold(hold)}`);
   };
 }
 

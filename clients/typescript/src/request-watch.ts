@@ -1,4 +1,4 @@
-import { describeHold } from "./check.js";
+import { describeHold, describeRejection } from "./check.js";
 import type { Approval } from "./contracts.js";
 import type { ApprovalsError } from "./errors.js";
 import type { Exchange } from "./exchange.js";
@@ -33,7 +33,8 @@ export class RequestWatch {
     const { body } = await this.exchange.inTurn<Approval>({ path: pathOf(this.id), signal: this.signal });
     this.version = version;
     if (body) this.printComments(body);
-    if (body?.hold?.kind === "freeze") this.notice.print(`The approval of "${body.title}" is on hold ${describeHold(body.hold)}`);
+    if (body?.hold?.kind !== "freeze") return;
+    this.notice.print(`${describeRejection(body)}The approval of "${body.title}" is on hold ${describeHold(body.hold)}`);
   }
 
   /** Prints each comment once, except the requester's own. A call that never had to wait prints none. */

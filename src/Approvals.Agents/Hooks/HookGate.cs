@@ -122,8 +122,8 @@ public sealed class HookGate(string agent, HookFormat format, IApprovalApi api, 
     private void Announce(Approval pending, Action<string>? report)
     {
         report?.Invoke($"Waiting for approval: {api.PageOf(pending.Id)}");
-        if (pending.Hold is { } hold)
-            report?.Invoke(hold.Describe());
+        if (pending.HoldText is { } hold)
+            report?.Invoke(hold);
     }
 
     private JsonObject BodyOf(HookCall call, HookScripts? scripts)

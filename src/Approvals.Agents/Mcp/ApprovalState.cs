@@ -92,8 +92,8 @@ public sealed record ApprovalState
                     $"Do not start anything more, and tell the user. {freeze.Describe()}",
                 _ when approval.IsErased => "The approval was erased: do not proceed, and tell the user.",
                 _ when approval.IsSuperseded => $"Superseded by the newer request {approval.SupersededBy}: do not proceed.",
-                "pending" when approval.Hold is { } hold =>
-                    $"Do not proceed yet. Tell the user about the hold, and call wait_for_approval to keep waiting. {hold.Describe()}",
+                "pending" when approval.HoldText is { } hold =>
+                    $"Do not proceed yet. Tell the user about the hold, and call wait_for_approval to keep waiting. {hold}",
                 "pending" when comments.Count > 0 => "Still pending. Do not proceed yet. Tell the user about any new comments, "
                     + $"and then call wait_for_approval with this id and commentsSeen {comments.Count}.",
                 "pending" => "Still pending: call wait_for_approval with this id until the status is no longer pending. Do not proceed yet.",

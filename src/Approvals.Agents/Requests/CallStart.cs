@@ -18,7 +18,7 @@ internal sealed class CallStart(IApprovalApi api, IGatedCall call, Approval appr
         return StartLoop.RunAsync(() => AttemptAsync(cancellationToken), wait, call.WaitStrategy.TimeLeft(time), time, cancellationToken);
     }
 
-    public async Task WaitAsync(Guid id, Action<Hold?> onHold, CancellationToken cancellationToken)
+    public async Task WaitAsync(Guid id, Action<string?> onHold, CancellationToken cancellationToken)
     {
         try
         {

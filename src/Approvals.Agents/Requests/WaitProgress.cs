@@ -17,7 +17,7 @@ internal static class WaitProgress
         var start = time.GetTimestamp();
         var missing = approval.Progress?.WaitingOn ?? [];
         var message = missing.Count > 0 ? $"Waiting for {string.Join(", ", missing)}." : "Waiting for a decision.";
-        message = approval.Hold?.Describe() ?? message;
+        message = approval.HoldText ?? message;
         do
             await send(new ProgressNotificationValue { Progress = (float)(time.GetElapsedTime(start) / (limit * 2)), Message = message }).ConfigureAwait(false);
         while (await Task.WhenAny(wait, Task.Delay(Interval, time, cancellationToken)).ConfigureAwait(false) != wait && !cancellationToken.IsCancellationRequested);

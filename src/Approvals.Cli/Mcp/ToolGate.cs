@@ -144,9 +144,9 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
         {
             { EffectiveStatus: "approved" } when state.ContextHash == contextHash => null,
             { Status: "approved" } => $"{page} is for a different call.",
-            { Status: "pending" } when approval.Hold is { } hold =>
+            { Status: "pending" } when approval.HoldText is { } hold =>
                 $"the request is still pending at {page}. Tell the user about the hold. "
-                + $"Call the tool again with exactly the same arguments to keep waiting. {hold.Describe()}",
+                + $"Call the tool again with exactly the same arguments to keep waiting. {hold}",
             { Status: "pending" } => $"the request is still pending. Call the tool again with exactly the same arguments to keep waiting. Approvers can decide at {page}",
             _ => Denial(approval, state),
         };

@@ -20,7 +20,7 @@ internal static class ApprovalView
         ("Commit", Format.Text(SourceText.Commit(approval.Source))),
         ("Concurrency", Format.Text(approval.Concurrency)),
         ("Status", new Text(approval.IsFrozen ? FrozenStatus : StatusOf(approval), StyleOf(approval))),
-        ("Hold", Format.Text((approval.Hold ?? approval.StartHold)?.Describe())),
+        ("Hold", Format.Text(approval.HoldText ?? approval.StartHold?.Describe())),
         ("Start time", Format.Text(Format.Time(approval.NotBefore))),
         ("Start by", Format.Text(Format.Time(approval.WindowEnd))),
         ("Decision", Remarks(approval.Decision is { } made ? [DecisionWords.Of(made)] : [])),

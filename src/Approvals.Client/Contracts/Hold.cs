@@ -10,12 +10,25 @@ namespace Approvals.Client.Contracts;
 public sealed record Hold(string Kind, string? Reason, DateTimeOffset? Until, bool Ready)
 {
     /// <summary>One line for a log. It ends with the operator's reason, if there is one.</summary>
-    internal string Describe()
+    /// <param name="deadline">The deadline of the request, if it is pending.</param>
+    internal string Describe(DateTimeOffset? deadline = null)
     {
-        var approvals = Ready ? "The request has its approvals. " : "";
         var subject = Kind == "freeze" ? "a freeze" : "its start time";
-        var end = Until is { } until ? string.Create(CultureInfo.InvariantCulture, $" until {until.UtcDateTime:u}") : "";
+        var end = Until is { } until ? $" until {Format(until)}" : "";
         var reason = Reason is null ? "." : $": {Reason.ReplaceLineEndings(" ")}";
-        return $"{approvals}On hold for {subject}{end}{reason}";
+        return $"{DescribeApprovals(deadline)}On hold for {subject}{end}{reason}";
+    }
+
+    private static string Format(DateTimeOffset time) => time.UtcDateTime.ToString("u", CultureInfo.InvariantCulture);
+
+    private string DescribeApprovals(DateTimeOffset? deadline)
+    {
+        if (!Ready)
+            return "";
+        if (deadline is not { } rejection || Until < rejection)
+            return "The request has its approvals. ";
+
+        var remedy = Kind == "freeze" ? ", unless an operator lifts the freeze or exempts the request" : "";
+        return $"The request has its approvals, but will be rejected at {Format(rejection)}{remedy}. ";
     }
 }

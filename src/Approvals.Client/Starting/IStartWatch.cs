@@ -6,7 +6,7 @@ namespace Approvals.Client.Starting;
 internal interface IStartWatch
 {
     /// <summary>Waits for the decision and the end of a freeze. It may return earlier, and throws no temporary failure.</summary>
-    Task WaitAsync(Guid id, Action<Hold?> onHold, CancellationToken cancellationToken);
+    Task WaitAsync(Guid id, Action<string?> onHold, CancellationToken cancellationToken);
 
     Task<Approval> ReadAsync(Guid id, CancellationToken cancellationToken);
 }

@@ -17,7 +17,7 @@ internal static class StartForecast
             return isNewRun && current.Running is { } running ? Wait(ErrorCodes.InProgress, DescribeRun(current, running), running) : null;
         if (!StartLoop.IsTemporary(refusal))
             return null;
-        return Wait(refusal.Code, current.Hold?.Describe() ?? refusal.Message, running: null);
+        return Wait(refusal.Code, current.HoldText ?? refusal.Message, running: null);
 
         ApprovalsException Wait(string code, string message, Guid? running)
         {

@@ -57,7 +57,7 @@ internal sealed class StartLoop(Exchange exchange, DecisionWaits waits, Approval
         Guid id, Func<Task<T>> attempt, Action<string>? report, TimeSpan? limit, CancellationToken cancellationToken) =>
         RunAsync(attempt, CreateWait(id, report), limit, options.Time, cancellationToken);
 
-    Task IStartWatch.WaitAsync(Guid id, Action<Hold?> onHold, CancellationToken cancellationToken) =>
+    Task IStartWatch.WaitAsync(Guid id, Action<string?> onHold, CancellationToken cancellationToken) =>
         waits.RunUntilStartAsync(id, onHold, comments: null, cancellationToken);
 
     Task<Approval> IStartWatch.ReadAsync(Guid id, CancellationToken cancellationToken) =>

@@ -1,4 +1,3 @@
-using Approvals.Client.Contracts;
 using Approvals.Client.Transport;
 
 namespace Approvals.Client.Starting;
@@ -58,10 +57,10 @@ internal sealed class StartWait(Guid id, IStartWatch watch, ApprovalsClientOptio
         }
     }
 
-    private void ReportHold(Hold? hold)
+    private void ReportHold(string? hold)
     {
         if (hold is not null)
-            Report(hold.Describe());
+            Report(hold);
     }
 
     private void Report(string line)

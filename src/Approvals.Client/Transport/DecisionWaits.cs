@@ -12,7 +12,7 @@ internal sealed class DecisionWaits(HttpClient http, Exchange exchange, Approval
     private readonly StreamWaits streamWaits = new(new EventStream(http, exchange, options), exchange, options);
     private int polls;
 
-    public async Task<Approval> RunAsync(Guid id, Action<Hold?>? onHold, CommentWatch? comments, CancellationToken cancellationToken)
+    public async Task<Approval> RunAsync(Guid id, Action<string?>? onHold, CommentWatch? comments, CancellationToken cancellationToken)
     {
         using var activity = Telemetry.Source.StartActivity("approvals wait");
         activity?.SetTag(Telemetry.ApprovalId, id.ToString());
@@ -24,7 +24,7 @@ internal sealed class DecisionWaits(HttpClient http, Exchange exchange, Approval
 
     /// <summary>Server 0.5.0 does not hold the poll for a used approval, so it is repeated until the freeze has ended.</summary>
     public async Task<Approval> RunUntilStartAsync(
-        Guid id, Action<Hold?>? onHold, CommentWatch? comments, CancellationToken cancellationToken)
+        Guid id, Action<string?>? onHold, CommentWatch? comments, CancellationToken cancellationToken)
     {
         var backoff = new Backoff(options);
         while (true)
@@ -32,12 +32,12 @@ internal sealed class DecisionWaits(HttpClient http, Exchange exchange, Approval
             var decided = await RunAsync(id, onHold, comments, cancellationToken).ConfigureAwait(false);
             if (decided.StartHold is null)
                 return decided;
-            onHold?.Invoke(decided.StartHold);
+            onHold?.Invoke(decided.StartHold.Describe());
             await Task.Delay(backoff.Next(null), options.Time, cancellationToken).ConfigureAwait(false);
         }
     }
 
-    private async Task<Approval> WaitAsync(Guid id, Action<Hold?>? onHold, CommentWatch? comments, CancellationToken cancellationToken)
+    private async Task<Approval> WaitAsync(Guid id, Action<string?>? onHold, CommentWatch? comments, CancellationToken cancellationToken)
     {
         try
         {
@@ -56,7 +56,7 @@ internal sealed class DecisionWaits(HttpClient http, Exchange exchange, Approval
 /// <summary>Polls until the approval is decided. The server holds each poll open; after a failure the client waits with a growing delay.</summary>
 internal sealed class LongPoll(Exchange exchange, ApprovalsClientOptions options)
 {
-    public async Task<Approval> RunAsync(Guid id, Action<Hold?>? onHold, CommentWatch? comments, CancellationToken cancellationToken)
+    public async Task<Approval> RunAsync(Guid id, Action<string?>? onHold, CommentWatch? comments, CancellationToken cancellationToken)
     {
         var read = Call.Get($"api/approvals/{id:D}");
         var backoff = new Backoff(options);
@@ -92,7 +92,7 @@ internal sealed class LongPoll(Exchange exchange, ApprovalsClientOptions options
             }
             catch (ApprovalsException failure) when (Exchange.CanRetry(failure) || failure.Code == ErrorCodes.Frozen)
             {
-                if (failure.Problem?.Approval?.Hold is { } freeze)
+                if (failure.Problem?.Approval?.HoldText is { } freeze)
                     onHold?.Invoke(freeze);
                 if (Exchange.CanRetry(failure))
                     options.Logger?.Retrying(call.Name, failure.Code, failure.Message);
@@ -105,7 +105,7 @@ internal sealed class LongPoll(Exchange exchange, ApprovalsClientOptions options
         async Task ReadAsync()
         {
             var current = (await PollAsync(read, TimeSpan.Zero, cancellationToken).ConfigureAwait(false)).Approval;
-            onHold?.Invoke(current?.Hold);
+            onHold?.Invoke(current?.HoldText);
             comments?.Observe(current);
         }
     }

@@ -25,7 +25,7 @@ internal sealed class StreamWaits(EventStream stream, Exchange exchange, Approva
     /// <summary>The stream sends, now or after a reconnect, every event after this position. Null before its first message.</summary>
     private long? position;
 
-    public async Task<Approval> RunAsync(Guid id, Action<Hold?>? onHold, CommentWatch? comments, CancellationToken cancellationToken)
+    public async Task<Approval> RunAsync(Guid id, Action<string?>? onHold, CommentWatch? comments, CancellationToken cancellationToken)
     {
         using var waiter = new Waiter(this, id, hearsComments: comments is not null);
         var backoff = new Backoff(options);
@@ -41,7 +41,7 @@ internal sealed class StreamWaits(EventStream stream, Exchange exchange, Approva
             }
             catch (ApprovalsException failure) when (Exchange.CanRetry(failure) || failure.Code == ErrorCodes.Frozen)
             {
-                if (failure.Problem?.Approval?.Hold is { } freeze)
+                if (failure.Problem?.Approval?.HoldText is { } freeze)
                     onHold?.Invoke(freeze);
                 waiter.Wake();
                 await Task.Delay(backoff.Next(failure.RetryAfter), options.Time, cancellationToken).ConfigureAwait(false);

@@ -69,16 +69,32 @@ class Notices:
     def _report_hold(self, pending: Approval) -> None:
         if pending.hold is not None:
             text = f"On hold {describe_hold(pending.hold)}"
-            self._say(text, text)
+            rejection = _describe_rejection(pending, pending.hold)
+            # Each request has its own deadline, which must not defeat the throttle.
+            shared = f"rejected {text}" if rejection else text
+            self._say(rejection + text, rejection + text, shared)
 
-    def _say(self, topic: str, text: str) -> None:
+    def _say(self, topic: str, text: str, shared_topic: str = "") -> None:
         if topic not in self._said:
             self._said.add(topic)
-            _reasons.warn(text, text)
+            _reasons.warn(shared_topic or text, text)
 
 
 def report_outage(failure: ApprovalsException) -> None:
     _outages.warn("outage", f"{failure} Trying again.")
+
+
+def _describe_rejection(approval: Approval, hold: Hold) -> str:
+    """Empty unless the request has its approvals, and cannot outlast its hold."""
+    if approval.status != "pending" or not hold.ready or approval.deadline is None:
+        return ""
+    if hold.until is not None and hold.until < approval.deadline:
+        return ""
+    text = "The request has its approvals, but will be rejected"
+    text += f" at {approval['deadline']}"
+    if hold.kind == "freeze":
+        text += ", unless an operator lifts the freeze or exempts the request"
+    return f"{text}. "
 
 
 def describe_hold(hold: Hold) -> str:
