@@ -35,10 +35,8 @@ public sealed record RollbackPlan(int Version, IReadOnlyList<DataLoss> Losses)
             cancellationToken);
     }
 
-    public string Instructions()
-    {
-        var losses = string.Join("; ", Losses.Select(loss => $"{loss.Data} ({loss.Count}). {loss.Effect.TrimEnd('.')}"));
-        return $"to return to it, stop all nodes and run 'db migrate --to {Version}"
-            + (losses.Length == 0 ? "', which loses nothing" : $" --allow-data-loss', which loses: {losses}");
-    }
+    public string DescribeLosses() => string.Join("; ", Losses.Select(loss => $"{loss.Data} ({loss.Count}). {loss.Effect.TrimEnd('.')}"));
+
+    public string Instructions() => $"to return to it, stop all nodes and run 'db migrate --to {Version}"
+        + (Losses.Count == 0 ? "', which loses nothing" : $" --allow-data-loss', which loses: {DescribeLosses()}");
 }

@@ -69,8 +69,9 @@ public sealed class DatabaseAdviceTests : IDisposable
 
         var output = await DoctorAsync(file);
 
-        output.ShouldContain("version 0.6.0 can start on this database, but would ignore some of its data");
-        output.ShouldContain("which loses: Freeze schedules (1)");
+        output.ShouldContain("version 0.6.0 can start on this database, but ignores: Freeze schedules (1)");
+        output.ShouldContain("no weekly freezes are planned after the last one");
+        output.ShouldNotContain("db migrate --to");
     }
 
     [Fact]

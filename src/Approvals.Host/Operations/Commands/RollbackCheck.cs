@@ -9,11 +9,14 @@ internal static class RollbackCheck
 
     public static async Task<Finding> RunAsync(IServiceProvider storage, CancellationToken cancellationToken)
     {
-        if (await RollbackPlan.ReadAsync(storage, RollbackPlan.PreviousSchema, cancellationToken) is not { } plan)
-            return Finding.Ok(Part, $"version {RollbackPlan.PreviousRelease} can start on this database") with { Code = Part };
-        var text = plan.IsRequired
-            ? $"version {RollbackPlan.PreviousRelease} can no longer start on this database"
-            : $"version {RollbackPlan.PreviousRelease} can start on this database, but would ignore some of its data";
-        return Finding.Warning(Part, text, plan.Instructions()) with { Code = Part };
+        const string Release = $"version {RollbackPlan.PreviousRelease}";
+        var plan = await RollbackPlan.ReadAsync(storage, RollbackPlan.PreviousSchema, cancellationToken);
+        var finding = plan switch
+        {
+            null => Finding.Ok(Part, $"{Release} can start on this database"),
+            { IsRequired: true } => Finding.Warning(Part, $"{Release} can no longer start on this database", plan.Instructions()),
+            _ => Finding.Warning(Part, $"{Release} can start on this database, but ignores: {plan.DescribeLosses()}"),
+        };
+        return finding with { Code = Part };
     }
 }
