@@ -24,6 +24,8 @@ _VARIABLE_VALUES = [
     (r"\b([Vv]ersion) \d+\b(?!\.\d)", r"\1 <number>"),
     # A weekly freeze is active or planned, depending on the day of the test.
     (r"\b(?:active|planned) \(weekly\)", "<state> (weekly)"),
+    (r"\bactive now\b", "<time>"),
+    (r"This freezes .* now, until <time>\.", ""),
     (r"[ \t]+", " "),
 ]
 

@@ -87,6 +87,55 @@ public sealed class FreezeCommandTests
         run.Error.ShouldContain("The freeze has not ended.");
     }
 
+    [Theory]
+    [InlineData("pending", true, "2027-01-08T16:00:00Z", true)]
+    [InlineData("pending", true, "2027-01-04T18:00:00Z", true)]
+    [InlineData("pending", true, null, true)]
+    [InlineData("pending", true, "2027-01-04T17:59:59Z", false)]
+    [InlineData("pending", false, "2027-01-08T16:00:00Z", false)]
+    [InlineData("approved", true, "2027-01-08T16:00:00Z", false)]
+    public async Task Wait_says_if_a_ready_request_will_be_rejected_before_the_freeze_ends(
+        string status, bool ready, string? until, bool warns)
+    {
+        var held = JsonNode.Parse(FakeService.Approval(status))!;
+        held["effectiveStatus"] = "pending";
+        held["deadline"] = "2027-01-04T18:00:00Z";
+        held["hold"] = new JsonObject { ["kind"] = "freeze", ["reason"] = "Weekdays", ["until"] = until, ["ready"] = ready };
+        var service = new FakeService()
+            .On($"GET {Request}", held.ToJsonString()).On($"GET {Request}/decision", FakeService.Approval("rejected"));
+
+        var run = await Run.Async(service, "wait", FakeService.Id);
+
+        run.Error.ShouldContain("On hold for a freeze");
+        run.Error.Contains("will be rejected at 2027-01-04 18:00:00Z, unless an operator lifts the freeze", StringComparison.Ordinal)
+            .ShouldBe(warns, run.Error);
+    }
+
+    [Theory]
+    [InlineData("--from", "fri 16:00", true)]
+    [InlineData("--until", "Monday", true)]
+    [InlineData("--until", "22:00", false)]
+    public async Task Day_of_the_week_points_to_schedules(string option, string time, bool points)
+    {
+        var run = await Run.Async(new FakeService(), "freeze", "start", "--reason", "Weekend", option, time);
+
+        run.Exit.ShouldBe(2);
+        run.Error.Contains("use 'approvals freeze schedule'", StringComparison.Ordinal).ShouldBe(points, run.Error);
+    }
+
+    [Theory]
+    [InlineData("A freeze schedule names this policy, and would not cover its replacement. Remove the schedule first.", false)]
+    [InlineData("This action requires the operator role.", true)]
+    public async Task Only_a_refusal_about_a_role_points_to_the_roles(string detail, bool points)
+    {
+        var service = new FakeService().Refuse("DELETE /api/policies/deploy", HttpStatusCode.Forbidden, "forbidden", detail);
+
+        var run = await Run.Async(service, "policy", "delete", "deploy");
+
+        run.Error.ShouldContain(detail);
+        run.Error.Contains("approvals whoami", StringComparison.Ordinal).ShouldBe(points, run.Error);
+    }
+
     private static FakeService FrozenService() =>
         new FakeService().On($"GET {Request}", Frozen).Refuse($"GET {Request}/decision", HttpStatusCode.Conflict, "frozen", "Incident");
 }

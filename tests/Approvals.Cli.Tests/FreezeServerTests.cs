@@ -39,8 +39,11 @@ public sealed class FreezeServerTests(RealService service) : IClassFixture<RealS
     public async Task Operator_schedules_a_freeze_lifts_one_occurrence_and_removes_the_schedule()
     {
         var (from, until) = TestFreezes.SpanAround(TimeProvider.System.GetUtcNow());
-        var schedule = await IdOfAsync(
-            Operator, "freeze", "schedule", "--reason", "Weekend", "--from", from!, "--until", until!, "--time-zone", "UTC");
+        string[] create = ["freeze", "schedule", "--reason", "Weekend", "--from", from!, "--until", until!, "--time-zone", "UTC"];
+        var first = await Run.Async(service, Operator, create);
+        first.Error.ShouldStartWith("This freezes all requests now, until ");
+        (await Run.Async(service, Operator, create)).Error.ShouldStartWith("This schedule already exists");
+        var schedule = await IdOfAsync(Operator, create);
         var feature = await IdOfAsync(Requester, "request", "--title", "Feature");
         await OutputOfAsync(Operator, "approve", feature);
 
@@ -49,6 +52,10 @@ public sealed class FreezeServerTests(RealService service) : IClassFixture<RealS
         var current = (await RowsAsync()).ShouldHaveSingleItem();
         current.ShouldContain("active (weekly)");
         (await OutputOfAsync(Operator, "freeze", "schedule", "remove", schedule, "--dry-run")).ShouldContain("Feature");
+        var declined = await Shell.RunAsync(
+            $"echo n | script -qec 'approvals freeze schedule remove {schedule}' /dev/null",
+            ("TERM", "dumb"), ("APPROVALS_URL", service.Url), ("APPROVALS_TOKEN", Operator));
+        declined.Output.ShouldMatch("(?s)Removing this schedule releases.*Remove the schedule, .*The schedule was not removed");
         await OutputOfAsync(Operator, "freeze", "lift", current[..8]);
         await OutputOfAsync(Requester, "wait", feature);
         (await RowsAsync()).ShouldHaveSingleItem().ShouldContain("planned (weekly)");
@@ -58,6 +65,19 @@ public sealed class FreezeServerTests(RealService service) : IClassFixture<RealS
         async Task<string[]> RowsAsync(params string[] options) => Array.FindAll(
             (await OutputOfAsync(Requester, ["freeze", "list", .. options])).Split('\n'),
             row => row.Contains("Weekend", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("fri 16:00", "sun 24:00", "UTC", "--until 'sun 24:00' must be a day and a time from 00:00 to 23:59")]
+    [InlineData("fri 4pm", "sat", "UTC", "--from 'fri 4pm', --until 'sat' must be a day and a time")]
+    [InlineData("fri 16:00", "mon 08:00", "EST", "--time-zone must be UTC or an Area/Location name, such as Europe/Berlin")]
+    public async Task Invalid_schedule_names_the_option(string from, string until, string zone, string error)
+    {
+        string[] valid = ["freeze", "schedule", "--reason", "Invalid", "--from", "tue 18:00", "--until", "wed 08:00"];
+
+        var run = await Run.Async(service, Operator, [.. valid, "--from", from, "--until", until, "--time-zone", zone]);
+
+        run.Error.ShouldContain(error);
     }
 
     [Fact]

@@ -1,6 +1,5 @@
 using Approvals.Api.Commands;
 using Approvals.Application.Freezes;
-using Approvals.Application.Holds;
 using Approvals.Application.Reading;
 using Approvals.Application.Timers;
 using Approvals.Domain;
@@ -71,7 +70,7 @@ internal static class FreezeEndpoints
         if (await freezes.PreviewLiftAsync(request.Id, hotfix, request.Context.RequestAborted) is not { } preview)
             return Problems.Of(FreezeService.NotFound, null);
         var items = preview.Items.Select(clock.ListItemOf).ToList();
-        return JsonAnswer.Of(new ReleaseList(items, preview.Total, items.ConvertAll(NoticesOf), LiftedRequests.Boundary));
+        return JsonAnswer.Of(new ReleaseList(items, preview.Total, items.ConvertAll(NoticesOf), preview.Note));
 
         IReadOnlyList<string> NoticesOf(ApprovalView item) =>
             [.. preview.Notices[item.Id].Select(notice => notice.Text(at => LocalTime.Text(at, TimeZoneInfo.Utc)))];

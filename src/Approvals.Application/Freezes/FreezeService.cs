@@ -82,7 +82,8 @@ public sealed class FreezeService(
         var notices = new Dictionary<Guid, IReadOnlyList<RequestNotice>>();
         foreach (var item in items)
             notices[item.Id] = [.. NoticesOfLift(item, lifted.Hotfixes), .. await noticeReader.ReadForLiftAsync(item, cancellationToken)];
-        return new LiftPreview(freeze, items, lifted.Total, notices);
+        var note = IsActive(freeze) ? LiftedRequests.Boundary : "The freeze has not begun.";
+        return new LiftPreview(freeze, items, lifted.Total, notices, note);
     }
 
     /// <summary>The held requests that can start after this one if it is exempted. The result is only for operators.</summary>

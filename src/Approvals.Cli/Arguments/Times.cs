@@ -28,7 +28,8 @@ internal static class Times
     };
 
     /// <summary>For a time at which actions start or stop. A guessed zone would be hours off, so a timestamp needs an offset.</summary>
-    public static Option<DateTimeOffset?> ExactOption(string name, string description) => new(name)
+    /// <param name="weekdayAdvice">Added to the error for a value that starts with a day of the week.</param>
+    public static Option<DateTimeOffset?> ExactOption(string name, string description, string? weekdayAdvice = null) => new(name)
     {
         Description = $"{description} {ExactForms}",
         HelpName = "TIME",
@@ -36,11 +37,16 @@ internal static class Times
         {
             var text = result.Tokens[0].Value;
             var time = ParseExact(text);
-            if (time is null)
-                result.AddError($"'{text}' is not a valid time for {name}. {ExactForms}");
-            return time;
+            if (time is not null)
+                return time;
+            var advice = StartsWithWeekday(text) ? weekdayAdvice : null;
+            result.AddError($"'{text}' is not a valid time for {name}. {ExactForms} {advice}".TrimEnd());
+            return null;
         },
     };
+
+    private static bool StartsWithWeekday(string text) =>
+        Enum.GetNames<DayOfWeek>().Any(day => text.StartsWith(day[..3], StringComparison.OrdinalIgnoreCase));
 
     private static DateTimeOffset? ParseExact(string text)
     {

@@ -11,6 +11,7 @@ namespace Approvals.Cli.Commands;
 internal static class FreezeCommands
 {
     private const string Route = "api/freezes";
+    private const string WeeklyAdvice = "For a freeze that repeats every week, use 'approvals freeze schedule'.";
 
     public static Command Build(Session session) => new("freeze", "Hold requests during an incident or a holiday.")
     {
@@ -20,8 +21,8 @@ internal static class FreezeCommands
     private static Command Start(Session session)
     {
         var options = new FreezeOptions();
-        var from = Times.ExactOption("--from", "When the freeze begins. Default: immediately.");
-        var until = Times.ExactOption("--until", "When the freeze ends. Default: when it is lifted.");
+        var from = Times.ExactOption("--from", "When the freeze begins. Default: immediately.", WeeklyAdvice);
+        var until = Times.ExactOption("--until", "When the freeze ends. Default: when it is lifted.", WeeklyAdvice);
         var command = new Command("start", "Start or plan a freeze. Requires the operator role.")
         {
             options.Reason, options.Policies, options.Except, from, until,
@@ -60,7 +61,7 @@ internal static class FreezeCommands
     private static Command Lift(Session session)
     {
         var target = new Argument<string>("ID") { Description = "The freeze ID, as shown by 'approvals freeze list'." };
-        var confirmation = new LiftConfirmation(session);
+        var confirmation = LiftConfirmation.ForFreeze(session);
         var command = new Command("lift", "List the requests that will be released, and lift a freeze. Requires the operator role.")
         {
             target, confirmation.DryRun, confirmation.Yes, AdminApproval.WaitOption(),

@@ -32,16 +32,34 @@ internal static class FreezeScheduleCommands
             var (policies, except) = options.ScopeIn(parsed);
             var weekly = SpansOf(parsed.GetValue(from)!, parsed.GetValue(until)!);
             var body = new FreezeScheduleBody(parsed.GetValue(options.Reason)!, policies, except, parsed.GetValue(zone)!, weekly);
-            var schedule = await session.Api(parsed).PostAsync(
+            var api = session.Api(parsed);
+            var earlier = await api.GetAsync(Route, AnswerJson.Default.FreezeScheduleList, cancellationToken);
+            var schedule = await api.PostAsync(
                 Route, body, AnswerJson.Default.FreezeScheduleBody, AnswerJson.Default.FreezeSchedule, cancellationToken);
             session.Print(parsed, FreezeTables.Of([schedule]));
-            foreach (var warning in schedule.Warnings)
-                session.Terminal.Tell($"Warning: {HiddenCharacters.MarkLine(warning)}");
-            session.Terminal.Tell($"To remove the schedule, run: approvals freeze schedule remove {schedule.Id}");
+            if (earlier.Items.Any(existing => existing.Id == schedule.Id))
+                session.Terminal.Tell("This schedule already exists, so nothing was changed.");
+            TellEffects(session.Terminal, schedule);
             return ExitCodes.Ok;
         });
         return command;
     }
+
+    private static void TellEffects(Terminal terminal, FreezeSchedule schedule)
+    {
+        if (schedule.Next is { Active: true } current)
+            terminal.Tell(HiddenCharacters.MarkLine($"This freezes {ScopeOf(schedule)} now, until {Format.Time(current.Until)}."));
+        foreach (var warning in schedule.Warnings)
+            terminal.Tell($"Warning: {HiddenCharacters.MarkLine(warning)}");
+        terminal.Tell($"To remove the schedule, run: approvals freeze schedule remove {schedule.Id}");
+    }
+
+    private static string ScopeOf(FreezeSchedule schedule) => schedule switch
+    {
+        { Policies: { } policies } => $"requests under {string.Join(", ", policies)}",
+        { Except: { Length: > 0 } except } => $"all requests except those under {string.Join(", ", except)}",
+        _ => "all requests",
+    };
 
     private static Command List(Session session)
     {
@@ -61,7 +79,7 @@ internal static class FreezeScheduleCommands
     private static Command Remove(Session session)
     {
         var target = new Argument<string>("ID") { Description = $"The schedule ID, as shown by '{Listing}'." };
-        var confirmation = new LiftConfirmation(session);
+        var confirmation = LiftConfirmation.ForSchedule(session);
         var command = new Command("remove", "Remove a schedule, and lift its current and planned freezes. Requires the operator role.")
         {
             target, confirmation.DryRun, confirmation.Yes, AdminApproval.WaitOption(),

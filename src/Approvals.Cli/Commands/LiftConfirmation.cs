@@ -7,13 +7,20 @@ using Approvals.Common.Text;
 namespace Approvals.Cli.Commands;
 
 /// <summary>Lists the requests that the end of a freeze would release, and asks before they are released.</summary>
-internal sealed class LiftConfirmation(Session session)
+internal sealed class LiftConfirmation(Session session, string heading, string question, string declined)
 {
     public const string HowToStop = "To stop one, run 'approvals cancel ID' or 'approvals revoke ID --reason TEXT', as its row says.";
 
     public Option<bool> DryRun { get; } = new("--dry-run") { Description = "List the requests without lifting the freeze." };
 
     public Option<bool> Yes { get; } = new("--yes") { Description = "Do not ask for confirmation in a terminal." };
+
+    public static LiftConfirmation ForFreeze(Session session) =>
+        new(session, "Lifting this freeze releases these requests:", "Lift the freeze?", "The freeze was not lifted.");
+
+    public static LiftConfirmation ForSchedule(Session session) => new(
+        session, "Removing this schedule releases these requests:", "Remove the schedule, and lift its current and planned freezes?",
+        "The schedule was not removed.");
 
     /// <exception cref="NotAppliedException">The user declined.</exception>
     public async Task ShowAndAskAsync(ParseResult parsed, ServiceApi api, Guid freeze, CancellationToken cancellationToken)
@@ -24,9 +31,9 @@ internal sealed class LiftConfirmation(Session session)
         if (releases.Total == 0 || parsed.GetValue(DryRun) || parsed.GetValue(Yes) || !session.Terminal.CanAsk)
             return;
 
-        var answer = await session.Terminal.AskAsync("Lift the freeze? [y/N]", cancellationToken);
+        var answer = await session.Terminal.AskAsync($"{question} [y/N]", cancellationToken);
         if (answer?.Trim().ToUpperInvariant() is not ("Y" or "YES"))
-            throw new NotAppliedException(ExitCodes.Error, "The freeze was not lifted.");
+            throw new NotAppliedException(ExitCodes.Error, declined);
     }
 
     private void Print(ParseResult parsed, FreezeReleases releases)
@@ -37,7 +44,7 @@ internal sealed class LiftConfirmation(Session session)
             return;
         }
 
-        session.Terminal.Tell("Lifting this freeze releases these requests:");
+        session.Terminal.Tell(heading);
         session.Print(parsed, ApprovalView.Releases(releases.Items));
         if (releases.Total > releases.Items.Count)
             session.Terminal.Tell($"Showing {releases.Items.Count} of {releases.Total} requests.");

@@ -1,9 +1,10 @@
 using System.CommandLine;
+using System.Text.RegularExpressions;
 
 namespace Approvals.Cli.Errors;
 
 /// <summary>Maps the fields and query parameters of the API to the options and arguments that set them.</summary>
-internal static class FieldOptions
+internal static partial class FieldOptions
 {
     /// <summary>A field has several entries if commands use different names for it, or if several options set it.</summary>
     public static IReadOnlyList<(string Field, string Option)> All { get; } =
@@ -33,13 +34,15 @@ internal static class FieldOptions
         ("agent.callsPerHour", "--calls-per-hour"), ("displayName", "--display-name"), ("manager", "--manager"), ("logins", "--login"),
         ("send", "--send"), ("policies", "--policy"), ("except", "--except"), ("until", "--until"), ("template", "TEMPLATE"),
         ("channel", "--channel"), ("part", "--part"), ("source", "--source"), ("approvalId", "--approval"), ("node", "NODE"),
-        ("timeZone", "--time-zone"),
+        ("timeZone", "--time-zone"), ("weekly", "--from"),
     ];
 
     /// <param name="path">A field, or a part of one, such as <c>approvers[0]</c>.</param>
     /// <returns>The option or argument, and the rest of the path. Null if the command cannot set the field.</returns>
     public static (Symbol Symbol, string Part)? Find(string path, ParseResult parsed)
     {
+        // Each time of a span has its own repeated option, so weekly[1].until is the second --until.
+        path = WeeklyTimePath().Replace(path, "${field}${position}");
         var command = parsed.CommandResult.Command;
         var symbols = command.Options.Concat<Symbol>(command.Arguments);
         var found = All.Where(entry => IsWithin(path, entry.Field))
@@ -58,4 +61,7 @@ internal static class FieldOptions
 
     private static bool IsWithin(string path, string field) =>
         path.StartsWith(field, StringComparison.Ordinal) && (path.Length == field.Length || path[field.Length] is '[' or '.' or '/');
+
+    [GeneratedRegex(@"^weekly(?<position>\[[0-9]+\])\.(?<field>from|until)$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
+    private static partial Regex WeeklyTimePath();
 }

@@ -6,7 +6,7 @@ namespace Approvals.Domain.Holds;
 /// <summary>A <see cref="WeeklySpan"/> as text, before validation.</summary>
 public sealed record WeeklySpanSpec([property: Required] string? From, [property: Required] string? Until)
 {
-    private const string Expected = "Must be a day and a time, such as 'fri 16:00'.";
+    private const string Expected = "Must be a day and a time from 00:00 to 23:59, such as 'fri 16:00'.";
 
     /// <returns>Null if a time is missing or invalid.</returns>
     internal WeeklySpan? Read(ValidationErrors errors, string field)

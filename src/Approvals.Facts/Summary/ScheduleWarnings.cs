@@ -21,7 +21,7 @@ public static class ScheduleWarnings
         [
             $"The freeze lasts up to {ValueText.Parts(length)}, which outlasts the validity of {string.Join(", ", tooShort)}. "
             + "A request that gets its approvals early in the freeze is rejected before the freeze ends. "
-            + "To let it wait, raise validForMs in the policy.",
+            + "To let it wait, raise “Approval is valid for” (validForMs) in the policy.",
         ];
     }
 }

@@ -16,6 +16,13 @@ internal static class FreezeText
         return freeze.Except.Count == 0 ? "All requests" : $"All requests except those under {Names(freeze.Except, most)}";
     }
 
+    /// <param name="occurrence">An active freeze of a schedule, which always has an end.</param>
+    public static string InForce(Freeze occurrence, Func<DateTimeOffset, string> writeTime)
+    {
+        var scope = Scope(occurrence);
+        return $"This freezes {char.ToLowerInvariant(scope[0])}{scope[1..]} now, until {writeTime(occurrence.Until!.Value)}.";
+    }
+
     public static string Times(FreezeSchedule schedule)
     {
         var spans = schedule.Weekly.Select(span => $"{span.From.Day} {span.From.Clock} to {span.Until.Day} {span.Until.Clock}");

@@ -181,6 +181,45 @@ public sealed class FreezePageTests : IAsyncLifetime
         (await olga.TextAsync("/requests")).ShouldMatch(@"On hold .*It has its approvals.*22:00 UTC\+9");
     }
 
+    [Fact]
+    public async Task Banner_page_and_API_name_the_end_of_the_freeze_that_follows_without_a_gap()
+    {
+        await olga.CallAsync(HttpMethod.Post, "/api/freezes", new { reason = "Autumn", until = "2090-12-01T00:00:00Z" });
+        var winter = new { reason = "Winter", from = "2090-12-01T00:00:00Z", until = "2091-03-01T00:00:00Z" };
+        var planned = (await olga.CallAsync(HttpMethod.Post, "/api/freezes", winter)).Json.GetProperty("id");
+        var request = await AskAsync();
+
+        var text = await ann.TextAsync(request);
+
+        text.ShouldContain("All requests are frozen until 1 Mar 2091");
+        text.ShouldContain("ends on 1 Mar 2091");
+        (await ann.GetAsync("/api" + request)).Json.GetProperty("hold").GetProperty("until").GetDateTimeOffset().Year.ShouldBe(2091);
+        var lift = await olga.TextAsync($"/freezes/{planned}/lift");
+        lift.ShouldContain("The freeze has not begun.");
+        lift.ShouldNotContain("are checked");
+    }
+
+    [Fact]
+    public async Task Schedule_says_whether_it_freezes_now_and_names_the_field_of_the_editor()
+    {
+        var policy = new { approvers = (string[])["user:ann@example.com"], validForMs = 3_600_000 };
+        await olga.CallAsync(HttpMethod.Put, "/api/policies/deploy", policy);
+        var (from, until) = TestFreezes.SpanAround(TimeProvider.System.GetUtcNow());
+
+        (await PageOfAsync(from, until)).ShouldContain("This freezes requests under deploy now, until ");
+        var planned = await PageOfAsync(until, from);
+        planned.ShouldNotContain("This freezes");
+        planned.ShouldContain("raise “Approval is valid for”");
+
+        async Task<string> PageOfAsync(string? start, string? end)
+        {
+            object[] weekly = [new { from = start, until = end }];
+            var schedule = new { reason = "Weekend", policies = (string[])["deploy"], timeZone = "UTC", weekly };
+            var created = await olga.CallAsync(HttpMethod.Post, "/api/freeze-schedules", schedule);
+            return await olga.TextAsync($"/freezes/schedules/{created.Json.GetProperty("id")}");
+        }
+    }
+
     private static string CardOf(string request) => "/embed/cards/" + request["/approvals/".Length..];
 
     private static async Task SetZoneAsync(BrowserClient user, string timeZone) =>
