@@ -124,16 +124,16 @@ public sealed class FreezeCommandTests
     }
 
     [Theory]
-    [InlineData("A freeze schedule names this policy, and would not cover its replacement. Remove the schedule first.", false)]
-    [InlineData("This action requires the operator role.", true)]
-    public async Task Only_a_refusal_about_a_role_points_to_the_roles(string detail, bool points)
+    [InlineData("A freeze schedule names this policy, and would not cover its replacement. Remove the schedule first.")]
+    [InlineData("This action requires the operator role.")]
+    public async Task Refusal_does_not_claim_that_a_role_is_missing(string detail)
     {
         var service = new FakeService().Refuse("DELETE /api/policies/deploy", HttpStatusCode.Forbidden, "forbidden", detail);
 
         var run = await Run.Async(service, "policy", "delete", "deploy");
 
         run.Error.ShouldContain(detail);
-        run.Error.Contains("approvals whoami", StringComparison.Ordinal).ShouldBe(points, run.Error);
+        run.Error.ShouldContain("If the cause is a missing role, check yours with 'approvals whoami'.");
     }
 
     private static FakeService FrozenService() =>

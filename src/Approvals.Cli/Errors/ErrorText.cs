@@ -97,7 +97,7 @@ internal static class ErrorText
         { Code: ErrorCodes.SignInRequired } when !Mentions(failure, "approvals login") =>
             "Use the request page, or sign in again in your browser and then run 'approvals login --allow vote'.",
         { RetryAfter: { } after } when !Mentions(failure, "Try again") => $"Try again in {Math.Ceiling(after.TotalSeconds)} s.",
-        { Code: ErrorCodes.Forbidden } when Mentions(failure, " role") => "Run 'approvals whoami' to see your roles.",
+        { Code: ErrorCodes.Forbidden } => "If the cause is a missing role, check yours with 'approvals whoami'.",
         _ when Mentions(failure, "The approval does not exist") => "Run 'approvals list' or 'approvals history' to see your requests.",
         _ => "",
     };
