@@ -11,6 +11,7 @@ namespace Approvals.Storage.Backups;
 internal sealed class AccessCarryOver(PreviousDatabase previous, SqlDatabase restored)
 {
     private const string Deactivated = "account.deactivated";
+    private const string Started = "started approvals";
     private const string Position = "SELECT value FROM directory_position";
 
     /// <summary>The tables in which a row is deleted when it ends or is used.</summary>
@@ -27,7 +28,8 @@ internal sealed class AccessCarryOver(PreviousDatabase previous, SqlDatabase res
         new("deleted SCIM users", "directory_users", "id"), new("deleted SCIM groups", "directory_groups", "id"),
     ];
 
-    private Step[] Steps =>
+    /// <param name="startTime">The column or value for the time of a start.</param>
+    private Step[] Steps(string startTime) =>
     [
         new("revoked API keys", "api_keys", "id, revoked_at", "revoked_at IS NOT NULL",
             "UPDATE api_keys SET revoked_at = @p1 WHERE id = @p0 AND revoked_at IS NULL"),
@@ -74,7 +76,7 @@ internal sealed class AccessCarryOver(PreviousDatabase previous, SqlDatabase res
             "UPDATE directory_users SET is_active = false, attributes = @p1 WHERE id = @p0 AND is_active AND version <= @p2"),
         new("used links", "confirm_tokens", "digest, used_at", "used_at IS NOT NULL",
             "UPDATE confirm_tokens SET used_at = @p1 WHERE digest = @p0 AND used_at IS NULL"),
-        new("collected decisions", "collected_decisions", "approval_id, collected_by, collected_at", "collected_by IS NOT NULL",
+        new(Started, "collected_decisions", $"approval_id, collected_by, {startTime}", "collected_by IS NOT NULL",
             """
             INSERT INTO collected_decisions (approval_id, collected_by, collected_at)
             SELECT id, @p1, @p2 FROM approval_requests WHERE id = @p0 AND status <> 'pending'
@@ -149,7 +151,9 @@ internal sealed class AccessCarryOver(PreviousDatabase previous, SqlDatabase res
     private async Task<List<(string, int)>> UpdateAsync(DbConnection connection, CancellationToken token)
     {
         var counts = new List<(string, int)>();
-        foreach (var step in Steps)
+        // Versions before 0.4.0 record a start without its time.
+        var hasStartTimes = await previous.HasColumnAsync(Started, "collected_decisions", "collected_at", token);
+        foreach (var step in Steps(hasStartTimes ? "collected_at" : "NULL"))
         {
             var (subject, table, columns, condition, statement) = step;
             if (!await previous.HasTableAsync(subject, step.RequiredTable ?? table, token))

@@ -3,6 +3,7 @@ using System.Data.Common;
 using System.Net.Sockets;
 using Approvals.Application.Journal;
 using Approvals.Application.Restores;
+using Approvals.Storage.Holds;
 using Approvals.Storage.Migrations;
 using Approvals.Storage.Postgres;
 using Approvals.Storage.Restores;
@@ -170,7 +171,7 @@ public sealed class CarryOver(Func<DatabaseOptions, IServiceProvider> openStorag
             ("These changes are lost. Repeat those that you still need:",
                 await MissingAsync(
                     "admin_log", "hash", "type || ' ' || coalesce(subject, '')",
-                    $"type NOT LIKE 'policy.%' AND type NOT IN ({Restrictions})")),
+                    $"type NOT LIKE 'policy.%' AND type NOT IN ({Restrictions}) AND NOT {FreezeChanges.IsLiftOfRemovalSql}")),
             ("These signing keys are lost. If they replaced a compromised key, rotate again:",
                 await MissingAsync("signing_keys", "key_id", "key_id", "true")),
             ("These requests were approved, but no use was recorded. They are pending again:", requests.PendingAgain),

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Approvals.Domain.Audit;
+using Approvals.Storage.Holds;
 using Approvals.Storage.Sqlite;
 using Dapper;
 using Microsoft.Data.Sqlite;
@@ -20,10 +21,11 @@ internal static partial class LostChanges
 
     private static readonly Comparison[] Comparisons =
     [
-        new("administration log entries", "admin_log", "The backup lacks these changes. Check each, and repeat those that you need:", """
+        new("administration log entries", "admin_log", "The backup lacks these changes. Check each, and repeat those that you need:", $$$"""
             SELECT strftime('%Y-%m-%dT%H:%M:%fZ ', p.at / 1000.0, 'unixepoch') || p.type || coalesce(' ' || p.subject, '')
               || coalesce(' ' || json_patch('{}', json_extract(p.payload, '$.after')), '')
             FROM admin_log p WHERE NOT EXISTS (SELECT 1 FROM {restored} r WHERE r.position = p.position AND r.hash = p.hash)
+              AND NOT {{{FreezeChanges.IsLiftOfRemovalSql}}}
               AND p.type NOT LIKE 'database.restore%' AND (p.type NOT LIKE 'policy.%' OR EXISTS (
                 SELECT 1 FROM policy_changes c WHERE p.subject = 'policy:' || c.name
                   AND NOT EXISTS (SELECT 1 FROM {restored:policy_changes} r WHERE r.name = c.name AND r.hash = c.hash)))
@@ -83,7 +85,7 @@ internal static partial class LostChanges
         Events("reported results", "'result-reported'", "These requests had a result. Cancel any that are pending again:"),
         new("starts without a claim", "approval_audit_log", "These requests were started. Check any that are pending again:",
             $"SELECT p.approval_id {LostEvents} AND p.type = 'started' AND p.payload LIKE '%\"leavesUnclaimed\":true%'"),
-        new("collected decisions", "collected_decisions", "These requests were used. Cancel any that are pending again:",
+        new("started approvals", "collected_decisions", "These requests were used. Cancel any that are pending again:",
             """
             SELECT p.approval_id FROM collected_decisions p LEFT JOIN {restored} r ON r.approval_id = p.approval_id
             WHERE p.collected_by IS NOT NULL AND r.collected_by IS NULL AND p.approval_id IN (SELECT id FROM restored.approval_requests)

@@ -31,6 +31,15 @@ internal sealed class PreviousDatabase(DbConnection connection)
         return await TryQueryAsync(subject, sql, new { table }, _ => true, cancellationToken) is [_, ..];
     }
 
+    /// <summary>False for a column that an older version does not have.</summary>
+    public async Task<bool> HasColumnAsync(string subject, string table, string column, CancellationToken cancellationToken)
+    {
+        var sql = Dialect.Either(
+            "SELECT 1 FROM pg_attribute WHERE attrelid = to_regclass(@table) AND attname = @column",
+            "SELECT 1 FROM pragma_table_info(@table) WHERE name = @column");
+        return await TryQueryAsync(subject, sql, new { table, column }, _ => true, cancellationToken) is [_, ..];
+    }
+
     /// <returns>Null if the read failed.</returns>
     public async Task<IReadOnlyList<T>?> TryQueryAsync<T>(
         string subject, string sql, object? values, Func<DbDataReader, T> read, CancellationToken cancellationToken)

@@ -9,6 +9,10 @@ namespace Approvals.Storage.Holds;
 /// <summary>The administration log entries of freezes and their schedules.</summary>
 internal static class FreezeChanges
 {
+    /// <summary>The condition that a row of <c>admin_log</c> is part of a schedule's removal, whose entries all have one time.</summary>
+    public const string IsLiftOfRemovalSql =
+        "(type = 'freeze.lifted' AND at IN (SELECT removal.at FROM admin_log removal WHERE removal.type = 'freeze.schedule-removed'))";
+
     /// <summary>The schedule is only a detail, because version 0.6.0 must compute the same state for an approved lift.</summary>
     public static AdminChange Started(Freeze freeze) => new("freeze.started", SubjectOf(freeze), Before: null, StateOf(freeze))
     {
