@@ -1,6 +1,8 @@
 using Approvals.Application;
+using Approvals.Application.Journal;
 using Approvals.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
+using Npgsql;
 
 namespace Approvals.Storage;
 
@@ -34,6 +36,16 @@ public sealed class DatabaseOptions
 
     /// <summary>True if the server would create a new SQLite database.</summary>
     public bool IsFileMissing() => SqliteFile is { } file && !File.Exists(file) && !Directory.Exists(SqliteFiles.RestoreFolderOf(file));
+
+    public DatabaseLocation Locate()
+    {
+        if (SqliteFile is { } file)
+            return new DatabaseLocation(Provider, $"the SQLite file {file}");
+
+        var settings = new NpgsqlConnectionStringBuilder(ConnectionString);
+        var port = settings.Port == NpgsqlConnection.DefaultPort ? "" : $":{settings.Port}";
+        return new DatabaseLocation(Provider, $"the PostgreSQL database {settings.Database ?? settings.Username} on {settings.Host}{port}");
+    }
 
     /// <summary>Maximum number of entries in one batch.</summary>
     public int BatchSize { get; init; } = 256;

@@ -141,9 +141,14 @@ public sealed class CarryOver(Func<DatabaseOptions, IServiceProvider> openStorag
         }
 
         // The mark comes before the reads, so that no node can add a restriction after them. A SQLite file is locked instead.
-        var retirement = restored is PostgresDatabase
-            ? await previous.RetireAsync((await PreviousPostgres.ReadAttemptsAsync(restored, cancellationToken))[0], cancellationToken)
-            : null;
+        RetirementResult? retirement = null;
+        if (restored is PostgresDatabase)
+        {
+            var attempts = await PreviousPostgres.ReadAttemptsAsync(restored, cancellationToken);
+            var successor = services.GetRequiredService<DatabaseOptions>().Locate();
+            retirement = await previous.RetireAsync(successor, attempts[0], cancellationToken);
+        }
+
         var doubt = await continuity.FindDoubtAsync(progress, cancellationToken);
         var requests = await restrictions.ApplyAsync(previous, cancellationToken);
         if (doubt is not null)
@@ -163,7 +168,8 @@ public sealed class CarryOver(Func<DatabaseOptions, IServiceProvider> openStorag
     {
         const string Restrictions = """
             'key.revoked', 'agent.stopped', 'account.deactivated', 'user.deactivated', 'user.deleted', 'group.member-removed',
-            'person.signed-out', 'person.erased', 'request.erased', 'database.restored', 'database.restore-reviewed',
+            'person.signed-out', 'person.erased', 'request.erased',
+            'database.restored', 'database.restore-reviewed', 'database.reactivated',
             'settings.changed', 'freeze.started', 'freeze.scheduled', 'passkey.added', 'passkey.removed', 'password.changed'
             """;
         (string, IReadOnlyList<string>)[] tasks =

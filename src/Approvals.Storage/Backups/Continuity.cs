@@ -155,10 +155,16 @@ internal sealed class Continuity
         const string LastPosition = "SELECT coalesce(max(position), 0) FROM ";
         var lastEvent = await restored.Requests.QuerySingleOrDefaultAsync(
             LastPosition + "approval_audit_log", null, row => row.GetInt64(0), token);
-        return await IsBeyondAsync("approval_audit_log", lastEvent) || await IsBeyondAsync("admin_log", lastEntry?.Position ?? 0);
+        // An outdated copy can be retired and reactivated without ever being used.
+        return await IsBeyondAsync("approval_audit_log", "true", lastEvent)
+            || await IsBeyondAsync("admin_log", $"type <> '{RestoreEntries.ReactivatedType}'", lastEntry?.Position ?? 0);
 
-        async Task<bool> IsBeyondAsync(string table, long position) => await previous.HasTableAsync(Subject, table, token)
-            && (await previous.TryQueryAsync(Subject, LastPosition + table, null, row => row.GetInt64(0), token))?[0] > position;
+        async Task<bool> IsBeyondAsync(string table, string condition, long position)
+        {
+            var sql = $"{LastPosition}{table} WHERE {condition}";
+            return await previous.HasTableAsync(Subject, table, token)
+                && (await previous.TryQueryAsync(Subject, sql, null, row => row.GetInt64(0), token))?[0] > position;
+        }
     }
 
     private sealed record LogEntry(DateTimeOffset At, long Position, string Hash);

@@ -3,6 +3,7 @@ using System.Text.Json;
 using Approvals.Application.Journal;
 using Approvals.Storage.Maintenance;
 using Approvals.Storage.Migrations;
+using Approvals.Storage.Restores;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
@@ -21,8 +22,10 @@ public static class DatabaseCopy
 
     /// <param name="source">The storage services of the database to copy.</param>
     /// <param name="target">The storage services of an empty database of the other kind.</param>
+    /// <param name="isTrial">True to leave the source unchanged, and to record the copy as an incomplete restore instead.</param>
     /// <exception cref="SchemaException">A database is in use or retired, has another schema, or the target is not empty.</exception>
-    public static async Task<CopyResult> RunAsync(IServiceProvider source, IServiceProvider target, CancellationToken cancellationToken)
+    public static async Task<CopyResult> RunAsync(
+        IServiceProvider source, IServiceProvider target, bool isTrial, CancellationToken cancellationToken)
     {
         var (read, write) = (source.GetRequiredService<SqlDatabase>(), target.GetRequiredService<SqlDatabase>());
         if (read.Dialect == write.Dialect)
@@ -53,14 +56,33 @@ public static class DatabaseCopy
             null, row => row.GetString(0), cancellationToken);
         if (filled.Count > 0)
             throw new SchemaException($"The target database is not empty: table {filled[0]} contains rows. Use an empty database.");
-        return await MoveAsync(read, write, tables, cancellationToken);
+        return isTrial
+            ? await RehearseAsync(read, write, tables, cancellationToken)
+            : await MoveAsync(read, write, target.GetRequiredService<DatabaseOptions>().Locate(), tables, cancellationToken);
+    }
+
+    /// <summary>Commits the restore together with the rows, so that a kill never leaves a copy with usable approvals.</summary>
+    private static async Task<CopyResult> RehearseAsync(
+        SqlDatabase read, SqlDatabase write, IReadOnlyList<Table> tables, CancellationToken cancellationToken)
+    {
+        var rows = await read.SnapshotAsync(
+            reader => write.Unlimited.TransactionAsync(writer => FillAsync(reader, writer), cancellationToken), cancellationToken);
+        return new CopyResult(rows, Retirement: null);
+
+        async Task<IReadOnlyDictionary<string, long>> FillAsync(DbConnection reader, DbConnection writer)
+        {
+            var copied = await CopyAsync(reader, writer, write.Dialect, tables, cancellationToken);
+            await new RestoreRows(write.Dialect).StartAsync(writer, cancellationToken);
+            await RestoreRows.LeaveIncompleteAsync(writer, isFinal: true, cancellationToken);
+            return copied;
+        }
     }
 
     /// <summary>Retires the source first, so that a kill never leaves two usable databases.</summary>
     private static async Task<CopyResult> MoveAsync(
-        SqlDatabase read, SqlDatabase write, IReadOnlyList<Table> tables, CancellationToken cancellationToken)
+        SqlDatabase read, SqlDatabase write, DatabaseLocation successor, IReadOnlyList<Table> tables, CancellationToken cancellationToken)
     {
-        var retirement = await DatabaseRetirement.RetireAsync(read, cancellationToken);
+        var retirement = await DatabaseRetirement.RetireAsync(read, successor, cancellationToken);
         var mayBeCommitted = false;
         try
         {
@@ -70,7 +92,8 @@ public static class DatabaseCopy
         }
         catch (Exception) when (!mayBeCommitted && retirement is { Failure: null })
         {
-            await DatabaseRetirement.ReactivateAsync(read, CancellationToken.None);
+            await read.Unlimited.TransactionAsync(
+                session => RetirementMark.RemoveAsync(session, CancellationToken.None), CancellationToken.None);
             throw;
         }
 

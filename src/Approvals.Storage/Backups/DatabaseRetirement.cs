@@ -1,6 +1,10 @@
 using System.Data.Common;
+using Approvals.Application.AdminLog;
 using Approvals.Application.Journal;
+using Approvals.Domain.Principals;
+using Approvals.Storage.AdminLog;
 using Approvals.Storage.Migrations;
+using Approvals.Storage.Restores;
 using Approvals.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
@@ -10,26 +14,37 @@ namespace Approvals.Storage.Backups;
 /// <summary>Retires and reactivates databases. Damage is the usual reason for a restore, so a failure to retire is only reported.</summary>
 public static class DatabaseRetirement
 {
-    /// <summary>Removes the mark without recording a restore, which is safe only if no server has used the successor.</summary>
-    public static Task ReactivateAsync(IServiceProvider storage, CancellationToken cancellationToken) =>
-        ReactivateAsync(storage.GetRequiredService<SqlDatabase>(), cancellationToken);
-
-    internal static async Task ReactivateAsync(SqlDatabase database, CancellationToken cancellationToken)
+    /// <summary>Removes the mark, and logs the operator's answer.</summary>
+    /// <param name="wasSuccessorUsed">If true, the caller must already have recorded an incomplete restore.</param>
+    public static async Task ReactivateAsync(IServiceProvider storage, bool wasSuccessorUsed, CancellationToken cancellationToken)
     {
+        var database = storage.GetRequiredService<SqlDatabase>();
         await database.ClaimAsync(cancellationToken);
-        await database.Unlimited.TransactionAsync(session => RetirementMark.RemoveAsync(session, cancellationToken), cancellationToken);
+        await database.Unlimited.TransactionAsync(
+            async session =>
+            {
+                await RetirementMark.RemoveAsync(session, cancellationToken);
+                // The schema is not upgraded, so that its own release can still start. The oldest schemas have no log.
+                if (!await new PreviousDatabase(session).HasTableAsync("the administration log", "admin_log", cancellationToken))
+                    return;
+                await new AdminLogWriter(database.Dialect).AppendAsync(
+                    session, new AdminCall(ServerNames.Server), [RestoreEntries.Reactivated(wasSuccessorUsed)], approvalId: null,
+                    cancellationToken);
+            },
+            cancellationToken);
         if (database is SqliteDatabase file)
             File.Delete(SqliteFiles.MoveMarkerOf(file.FilePath));
     }
 
     /// <returns>Null for a backup file, which is never changed.</returns>
-    internal static async Task<RetirementResult?> RetireAsync(SqlDatabase database, CancellationToken cancellationToken) =>
+    internal static async Task<RetirementResult?> RetireAsync(SqlDatabase database, DatabaseLocation successor, CancellationToken token) =>
         database is SqliteDatabase file
-            ? await RetireFileAsync(file.FilePath, cancellationToken)
-            : await database.Unlimited.ReadAsync(session => RetireAsync(session, successor: "", cancellationToken), cancellationToken);
+            ? await RetireFileAsync(file.FilePath, successor, token)
+            : await database.Unlimited.ReadAsync(session => RetireAsync(session, successor, attempt: "", token), token);
 
     /// <returns>Null for a backup file, which is never changed.</returns>
-    internal static async Task<RetirementResult?> RetireFileAsync(string path, CancellationToken cancellationToken)
+    internal static async Task<RetirementResult?> RetireFileAsync(
+        string path, DatabaseLocation successor, CancellationToken cancellationToken)
     {
         try
         {
@@ -40,7 +55,7 @@ public static class DatabaseRetirement
             }
 
             await using var writer = OpenForWriting(path);
-            return await RetireAsync(writer, successor: "", cancellationToken);
+            return await RetireAsync(writer, successor, attempt: "", cancellationToken);
         }
         catch (Exception failure) when (failure is DbException || SqliteCauses.IsFileError(failure))
         {
@@ -48,12 +63,14 @@ public static class DatabaseRetirement
         }
     }
 
-    /// <param name="successor">See <see cref="Retirement.Successor"/>.</param>
-    internal static async Task<RetirementResult> RetireAsync(DbConnection connection, string successor, CancellationToken cancellationToken)
+    /// <param name="attempt">See <see cref="Retirement.Attempt"/>.</param>
+    internal static async Task<RetirementResult> RetireAsync(
+        DbConnection connection, DatabaseLocation successor, string attempt, CancellationToken cancellationToken)
     {
         try
         {
-            await RetirementMark.WriteAsync(connection, new Retirement(TimeProvider.System.GetUtcNow(), successor), cancellationToken);
+            var mark = new Retirement(TimeProvider.System.GetUtcNow(), successor, attempt);
+            await RetirementMark.WriteAsync(connection, mark, cancellationToken);
             return new RetirementResult(Failure: null);
         }
         catch (DbException failure)

@@ -26,7 +26,7 @@ internal static partial class LostChanges
               || coalesce(' ' || json_patch('{}', json_extract(p.payload, '$.after')), '')
             FROM admin_log p WHERE NOT EXISTS (SELECT 1 FROM {restored} r WHERE r.position = p.position AND r.hash = p.hash)
               AND NOT {{{FreezeChanges.IsLiftOfRemovalSql}}}
-              AND p.type NOT LIKE 'database.restore%' AND (p.type NOT LIKE 'policy.%' OR EXISTS (
+              AND p.type NOT LIKE 'database.%' AND (p.type NOT LIKE 'policy.%' OR EXISTS (
                 SELECT 1 FROM policy_changes c WHERE p.subject = 'policy:' || c.name
                   AND NOT EXISTS (SELECT 1 FROM {restored:policy_changes} r WHERE r.name = c.name AND r.hash = c.hash)))
             """),

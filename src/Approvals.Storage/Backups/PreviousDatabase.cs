@@ -69,9 +69,9 @@ internal sealed class PreviousDatabase(DbConnection connection)
         }
     }
 
-    /// <inheritdoc cref="DatabaseRetirement.RetireAsync(DbConnection, string, CancellationToken)"/>
-    public Task<RetirementResult> RetireAsync(string successor, CancellationToken cancellationToken) =>
-        DatabaseRetirement.RetireAsync(connection, successor, cancellationToken);
+    /// <inheritdoc cref="DatabaseRetirement.RetireAsync(DbConnection, DatabaseLocation, string, CancellationToken)"/>
+    public Task<RetirementResult> RetireAsync(DatabaseLocation successor, string attempt, CancellationToken cancellationToken) =>
+        DatabaseRetirement.RetireAsync(connection, successor, attempt, cancellationToken);
 
     /// <summary>Returns the rows up to the first one that cannot be read.</summary>
     public async IAsyncEnumerable<object?[]> StreamAsync(

@@ -44,7 +44,7 @@ internal static class PreviousMarks
     /// <summary>On SQLite, every attempt starts from a new copy of the backup.</summary>
     private static async Task<bool> IsSuccessorAsync(SqlDatabase restored, Retirement retirement, CancellationToken token) =>
         restored.Dialect == SqlDialect.Postgres
-        && (await PreviousPostgres.ReadAttemptsAsync(restored, token)).Contains(retirement.Successor, StringComparer.Ordinal);
+        && (await PreviousPostgres.ReadAttemptsAsync(restored, token)).Contains(retirement.Attempt, StringComparer.Ordinal);
 
     /// <summary>Before 0.6.0, backups had no mark. Only a backup or a newly restored file is not in write-ahead log mode.</summary>
     private static async Task<bool> IsUnmarkedBackupAsync(PreviousDatabase previous, CancellationToken token)

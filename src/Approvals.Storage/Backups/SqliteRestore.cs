@@ -1,4 +1,5 @@
 using System.Globalization;
+using Approvals.Application.Journal;
 using Approvals.Storage.Migrations;
 using Approvals.Storage.Sqlite;
 
@@ -33,7 +34,7 @@ public static class SqliteRestore
         await using (var connection = SqliteFiles.OpenAtRest(copy.FilePath))
             await Migration.CompareAsync(connection, database.Dialect, cancellationToken);
         cancellationToken.ThrowIfCancellationRequested();
-        return await ReplaceAsync(path, copy, carryOver, observer);
+        return await ReplaceAsync(path, options.Locate(), copy, carryOver, observer);
     }
 
     private static async Task LockAsync(SqliteDatabase database, CancellationToken cancellationToken)
@@ -62,7 +63,8 @@ public static class SqliteRestore
         return VerifiedCopy.Create(source, path, isBackup: false, observer, cancellationToken);
     }
 
-    private static async Task<RestoreResult> ReplaceAsync(string path, PartialCopy copy, CarryOver carryOver, BackupObserver observer)
+    private static async Task<RestoreResult> ReplaceAsync(
+        string path, DatabaseLocation location, PartialCopy copy, CarryOver carryOver, BackupObserver observer)
     {
         var folder = SqliteFiles.RestoreFolderOf(path);
         if (Directory.Exists(folder))
@@ -90,7 +92,7 @@ public static class SqliteRestore
             : LostChanges.Find(previous, path, observer.StartStep("comparing with the previous database")).WithLostRuns(carried.LostRuns);
         var isSaved = TrySave(redo.Lines(int.MaxValue), Path.Combine(folder, ListName));
         // No server starts on the restored file until the folder is renamed.
-        carried = carried with { Retirement = await RetireAsync(previous, ownMark) };
+        carried = carried with { Retirement = await RetireAsync(previous, location, ownMark) };
         var kept = UnusedName(path + KeptSuffix);
         Directory.Move(folder, kept);
         NativeFiles.SyncFolder(Path.GetDirectoryName(path)!);
@@ -98,11 +100,11 @@ public static class SqliteRestore
         return new RestoreResult(path, kept, redo, isSaved ? Path.Combine(kept, ListName) : null) { CarryOver = carried };
     }
 
-    private static async Task<RetirementResult?> RetireAsync(string previous, string ownMark)
+    private static async Task<RetirementResult?> RetireAsync(string previous, DatabaseLocation successor, string ownMark)
     {
         if (await DatabaseRetirement.IsFileRetiredAsync(previous, CancellationToken.None) is false)
             TrySave([], ownMark);
-        return await DatabaseRetirement.RetireFileAsync(previous, CancellationToken.None);
+        return await DatabaseRetirement.RetireFileAsync(previous, successor, CancellationToken.None);
     }
 
     /// <summary>The databases that earlier restores have moved aside, newest first.</summary>

@@ -16,9 +16,6 @@ internal static class RetirementMark
 
     public static readonly string DeleteSql = $"DELETE FROM schema_migrations WHERE version = {Version}";
 
-    /// <summary>Earlier releases print the name in their error.</summary>
-    private const string Name = $"retired (it was copied or replaced; to return to it, use version 0.7.0 or later: {Retirement.Remedy})";
-
     private const string Fence = "database_is_retired";
 
     /// <summary>A removed node exits at its next heartbeat.</summary>
@@ -36,11 +33,11 @@ internal static class RetirementMark
     {
         var rows = await connection.QueryAsync(
             $"SELECT applied_at, checksum FROM schema_migrations WHERE version = {Version}",
-            null, row => new Retirement(row.Time(0), row.GetString(1)), cancellationToken);
+            null, row => Parse(row.Time(0), row.GetString(1)), cancellationToken);
         if (rows is [var mark])
             return mark;
         if (MoveMarkerOf(connection) is { } marker && File.Exists(marker))
-            return new Retirement(new DateTimeOffset(File.GetLastWriteTimeUtc(marker)), Successor: "");
+            return new Retirement(new DateTimeOffset(File.GetLastWriteTimeUtc(marker)), Successor: null, Attempt: "");
         return null;
     }
 
@@ -53,9 +50,10 @@ internal static class RetirementMark
         await connection.ExecuteAsync(
             $"""
             INSERT INTO schema_migrations (version, name, checksum, applied_at, compatible_from)
-            VALUES ({Version}, @Name, @Successor, @at, {Version}) ON CONFLICT (version) DO NOTHING
+            VALUES ({Version}, @name, @details, @at, {Version}) ON CONFLICT (version) DO NOTHING
             """,
-            new { Name, mark.Successor, at = isPostgres ? (object)mark.At : mark.At.ToUnixTimeMilliseconds() }, cancellationToken);
+            new { name = NameOf(mark), details = DetailsOf(mark), at = isPostgres ? (object)mark.At : mark.At.ToUnixTimeMilliseconds() },
+            cancellationToken);
         if (!isPostgres)
             return;
         await connection.ExecuteAsync(RemoveNodesSql, null, cancellationToken);
@@ -90,6 +88,17 @@ internal static class RetirementMark
         if (schema.Retirement is { } mark)
             throw new SchemaException(mark.Refusal);
     }
+
+    /// <summary>Earlier releases print the name in their error.</summary>
+    private static string NameOf(Retirement mark) =>
+        $"retired (it was copied or replaced; {mark.Switch}; to return instead, use version 0.7.0 or later: {Retirement.Remedy})";
+
+    private static string DetailsOf(Retirement mark) =>
+        mark.Successor is { } successor ? $"{mark.Attempt}\n{successor.Provider}\n{successor.Description}" : mark.Attempt;
+
+    private static Retirement Parse(DateTimeOffset at, string details) => details.Split('\n', 3) is [var attempt, var provider, var text]
+        ? new Retirement(at, new DatabaseLocation(provider, text), attempt)
+        : new Retirement(at, Successor: null, details);
 
     private static string? MoveMarkerOf(DbConnection connection) =>
         connection is SqliteConnection file ? SqliteFiles.MoveMarkerOf(file.DataSource) : null;

@@ -9,6 +9,8 @@ internal static class RestoreEntries
 {
     public const string Subject = "database:main";
 
+    public const string ReactivatedType = "database.reactivated";
+
     public const string Sql = $"SELECT payload FROM admin_log WHERE subject = '{Subject}' AND type = '{AdminChain.RestoreType}'";
 
     public static AdminChange Started() => Of(new JsonObject { ["complete"] = false });
@@ -22,6 +24,9 @@ internal static class RestoreEntries
     }
 
     public static AdminChange Reviewed() => new("database.restore-reviewed", Subject, null, null);
+
+    public static AdminChange Reactivated(bool wasSuccessorUsed) =>
+        new(ReactivatedType, Subject, null, new JsonObject { ["successor"] = wasSuccessorUsed ? "used" : "unused" });
 
     /// <summary>True if more restores began than were completed.</summary>
     public static bool HasIncomplete(IEnumerable<string> payloads) =>

@@ -69,6 +69,7 @@ internal static class AdminLogText
             "request.overridden" => Sentence.Plain("Overrode a request"),
             "request.approver-replaced" => Sentence.Plain("Replaced an approver on a request"),
             "request.erased" => Sentence.Plain("Erased a request"),
+            "database.reactivated" => Sentence.Plain("Returned to a retired database"),
             "database.restore-reviewed" => Sentence.Plain("Confirmed that the database has lost changes"),
             AdminChain.RestoreType when payload?.After?["detected"] is not null =>
                 Sentence.Plain("Noticed that the database has lost changes"),

@@ -31,10 +31,120 @@ public sealed class RetirementTests
         await successor.StartAsync();
         (await server.TryStartAsync()).ShouldBeFalse();
         (await server.TryRunAsync("doctor")).Output.ShouldMatch($"ERROR[^\n]*the database is retired.*{BothCommands}");
-        await server.RunAsync("db", "reactivate", "--successor", answer);
+        (await server.RunAsync("db", "reactivate", "--successor", answer)).ShouldContain(NameOf(successor));
         (await server.TryRunAsync("doctor")).Output.ShouldContain("no restore is waiting");
         await server.StartAsync();
         (await StartAsync(server, approved)).ShouldBe(status);
+        var log = await server.Site.CallAsync(Root, HttpMethod.Get, "/api/audit/admin?type=database.reactivated");
+        log.Json.GetProperty("items").EnumerateArray().ShouldHaveSingleItem()
+            .GetProperty("after").GetProperty("successor").GetString().ShouldBe(answer);
+    }
+
+    [MatrixTheory]
+    [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
+    public async Task Approval_starts_after_the_real_move_but_not_on_the_trial_copy(string provider)
+    {
+        await using var server = new RestoredSite(provider);
+        await using var trial = new RestoredSite(server.IsSqlite ? "postgres" : "sqlite");
+        await using var real = new RestoredSite(server.IsSqlite ? "postgres" : "sqlite");
+        var approved = await ApproveAndStopAsync(server);
+        await trial.UseEmptyDatabaseAsync();
+        await real.UseEmptyDatabaseAsync();
+
+        (await server.RunAsync("db", "copy", "--trial", "--to", trial.Argument)).ShouldMatch("(?s)source database is unchanged.* 0 faults");
+        (await server.RunAsync("db", "copy", "--to", real.Argument)).ShouldContain("db copy --trial");
+
+        await real.StartAsync();
+        (await StartAsync(real, approved)).ShouldBe(200);
+        (await trial.TryRunAsync("doctor")).Output.ShouldContain("no restore is waiting");
+        var later = await ApproveAndStopAsync(trial);
+        await trial.StartAsync();
+        (await StartAsync(trial, approved)).ShouldBe(410);
+        (await StartAsync(trial, later)).ShouldBe(200);
+    }
+
+    [Theory]
+    [InlineData("unused", "Delete the successor now")]
+    [InlineData("used", "copy the successor to an empty database with 'db copy'")]
+    public async Task Messages_name_the_successor_and_its_provider_but_no_password(string answer, string advice)
+    {
+        await using var server = new RestoredSite("sqlite");
+        await ApproveAndStopAsync(server);
+        var successor = new NpgsqlConnectionStringBuilder(await SharedPostgres.CreateDatabaseAsync());
+        successor.Password ??= "hunter2";
+
+        var copied = await server.RunAsync("db", "copy", "--to", "postgres:" + successor.ConnectionString);
+        var (refusal, diagnosis) = ((await server.TryRunAsync("db", "migrate")).Output, (await server.TryRunAsync("doctor")).Output);
+        var reactivated = await server.RunAsync("db", "reactivate", "--successor", answer);
+
+        foreach (var output in (string[])[copied, refusal, diagnosis, reactivated])
+        {
+            output.ShouldContain($"the PostgreSQL database {successor.Database} on {successor.Host}");
+            output.ShouldNotContain(successor.Password);
+        }
+
+        new[] { copied, refusal, diagnosis }.ShouldAllBe(output => output.Contains("Database:Provider=postgres", StringComparison.Ordinal));
+        reactivated.ShouldContain(advice);
+        reactivated.ShouldNotMatch("restore|backup");
+    }
+
+    [Fact]
+    public async Task File_that_was_moved_back_is_not_named_for_deletion()
+    {
+        await using var server = new RestoredSite("sqlite");
+        await server.StartAsync();
+        var backup = await server.BackUpAsync();
+        await server.StopAsync();
+        await server.RestoreOnceAsync(backup);
+        await server.ReplaceDatabaseAsync(server.Replaced);
+
+        var output = await server.RunAsync("db", "reactivate", "--successor", "unused");
+
+        output.ShouldContain("If you kept the successor, delete it now.");
+        output.ShouldNotContain(server.Database);
+    }
+
+    [Theory]
+    [InlineData("sqlite", "db restore")]
+    [InlineData("postgres", "db carry-over --from")]
+    public async Task Restrictions_of_a_used_successor_can_be_kept_after_the_answer(string provider, string command)
+    {
+        await using var server = new RestoredSite(provider);
+        await ApproveAndStopAsync(server);
+        await server.StartAsync();
+        var backup = await server.BackUpAsync();
+        await server.StopAsync();
+        await server.RestoreOnceAsync(backup);
+        await server.StartAsync();
+        await server.Site.CallAsync(Root, HttpMethod.Post, "/api/freezes", new { reason = "Incident" });
+        await server.StopAsync();
+        // On SQLite, the retired file takes the successor's place.
+        var successor = server.IsSqlite ? await server.CopyAsync(server.Database) : server.Database;
+        await server.ReplaceDatabaseAsync(server.Replaced);
+
+        (await server.RunAsync("db", "reactivate", "--successor", "used")).ShouldContain(command);
+
+        var reactivated = await server.CopyAsync(server.Database);
+        await server.ReplaceDatabaseAsync(successor);
+        (await server.RestoreOnceAsync(reactivated)).ShouldContain("freezes: 1");
+    }
+
+    [Fact]
+    public async Task Reactivation_is_no_evidence_that_an_outdated_copy_was_used()
+    {
+        await using var server = new RestoredSite("sqlite");
+        await server.StartAsync();
+        await server.StopAsync();
+        var outdated = await server.CopyAsync(server.Database);
+        await server.StartAsync();
+        var backup = await server.BackUpAsync();
+        await server.StopAsync();
+        await server.ReplaceDatabaseAsync(outdated);
+        await server.RestoreOnceAsync(backup);
+        await server.ReplaceDatabaseAsync(server.Replaced);
+        await server.RunAsync("db", "reactivate", "--successor", "unused");
+
+        (await server.RestoreOnceAsync(backup)).ShouldContain("was not in use after the backup");
     }
 
     [MatrixTheory]
@@ -142,6 +252,9 @@ public sealed class RetirementTests
 
         (await other.TryStartAsync()).ShouldBeTrue();
     }
+
+    private static string NameOf(RestoredSite site) =>
+        site.IsSqlite ? site.Database : new NpgsqlConnectionStringBuilder(site.Database).Database!;
 
     private static async Task<string> ApproveAndStopAsync(RestoredSite server)
     {

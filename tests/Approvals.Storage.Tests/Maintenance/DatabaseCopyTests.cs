@@ -168,13 +168,13 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
     {
         await using var origin = from.Compose(timeOfSource);
         await using var destination = to.Compose();
-        return (await DatabaseCopy.RunAsync(origin, destination, default)).Rows;
+        return (await DatabaseCopy.RunAsync(origin, destination, isTrial: false, default)).Rows;
     }
 
     private async Task ReactivateSourceAsync()
     {
         await using var services = source.Compose();
-        await DatabaseRetirement.ReactivateAsync(services, default);
+        await DatabaseRetirement.ReactivateAsync(services, wasSuccessorUsed: false, default);
     }
 
     private async Task<string> RefusalAsync() => (await Should.ThrowAsync<SchemaException>(CopyAsync(source, target))).Message;

@@ -70,21 +70,28 @@ internal static class DatabaseCommand
         const string Form = "The database, as sqlite:FILE or postgres:CONNECTION-STRING. Defaults to the configured database.";
         var from = new Option<string?>("--from") { Description = Form };
         var to = new Option<string?>("--to") { Description = Form };
-        var command = new Command("copy", "Copy all data from SQLite to an empty PostgreSQL database, or the reverse, and verify the copy. Stop the server first.") { from, to };
+        var trial = new Option<bool>("--trial")
+        {
+            Description = "Rehearse the move. The source is not retired, and earlier approvals expire in the copy.",
+        };
+        const string Purpose =
+            "Copy all data from SQLite to an empty PostgreSQL database, or the reverse, and verify the copy. Stop the server first.";
+        var command = new Command("copy", Purpose) { from, to, trial };
         command.SetAction((parsed, cancellationToken) => context.RunAsync(async () =>
         {
             await using var source = AuditCommand.Open(OptionsOf(parsed.GetValue(from)));
-            await using var target = AuditCommand.Open(OptionsOf(parsed.GetValue(to)));
+            var targetOptions = OptionsOf(parsed.GetValue(to));
+            await using var target = AuditCommand.Open(targetOptions);
             if (parsed.GetValue(to) is null)
             {
                 var guard = new NewDatabaseGuard(context.Settings.MisspelledVariables);
                 await guard.CheckAsync(target.GetRequiredService<ISchema>(), cancellationToken);
             }
 
-            var copy = await DatabaseCopy.RunAsync(source, target, cancellationToken);
+            var copy = await DatabaseCopy.RunAsync(source, target, parsed.GetValue(trial), cancellationToken);
             foreach (var (table, count) in copy.Rows.Where(table => table.Value > 0))
                 await context.Output.WriteLineAsync($"{table} {count} rows");
-            foreach (var line in ReactivateCommand.Describe(copy.Retirement, "source"))
+            foreach (var line in parsed.GetValue(trial) ? DescribeTrial(targetOptions) : DescribeMove(copy, targetOptions))
                 await context.Output.WriteLineAsync(line);
             var verified = await target.GetRequiredService<JournalAudit>().VerifyAsync(AuditEvidence.None, context.Progress.Report, cancellationToken);
             context.Progress.Clear();
@@ -96,4 +103,20 @@ internal static class DatabaseCommand
         DatabaseOptions OptionsOf(string? text) =>
             text is null ? context.Settings.Database : DatabaseArgument.Read(text, context.Settings.Database.DurableStorage);
     }
+
+    private static IEnumerable<string> DescribeMove(CopyResult copy, DatabaseOptions target) =>
+    [
+        $"Copied the data to {target.Locate().Description}.",
+        $"To use it, set Database:Provider={target.Provider} and Database:ConnectionString.",
+        .. ReactivateCommand.Describe(copy.Retirement, "source"),
+        "To rehearse a move without retiring the source, use 'db copy --trial'.",
+    ];
+
+    private static IEnumerable<string> DescribeTrial(DatabaseOptions target) =>
+    [
+        $"Made a trial copy in {target.Locate().Description}. The source database is unchanged.",
+        "Earlier approvals, allowances, sessions and invitation links have expired in the copy.",
+        "A server on the copy still sends notifications and webhooks, so start it without your channels.",
+        "Delete the copy when you are done. To move, run this command without --trial on an empty database.",
+    ];
 }

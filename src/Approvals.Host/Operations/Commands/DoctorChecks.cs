@@ -157,7 +157,7 @@ internal static class DoctorChecks
         await using var services = new ServiceCollection().AddStorage(options).AddPolicyChecks(settings).BuildServiceProvider();
         var schema = await services.GetRequiredService<ISchema>().CompareAsync(cancellationToken);
         if (schema.Retirement is { } retirement)
-            return [Finding.Wrong("database", retirement.Problem, $"configure its successor; to return to it instead: {Retirement.Remedy}")];
+            return [Finding.Wrong("database", retirement.Problem, $"{retirement.Switch}; to return instead: {Retirement.Remedy}")];
         var outdated = await services.GetRequiredService<ISchema>().OutdatedIndexesAsync(cancellationToken);
         if (outdated.Count > 0)
         {

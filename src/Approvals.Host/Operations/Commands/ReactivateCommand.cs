@@ -26,12 +26,12 @@ internal static class ReactivateCommand
         command.SetAction((parsed, cancellationToken) => context.RunAsync(async () =>
         {
             var database = context.Settings.Database;
-            await RequireRetiredAsync(database, cancellationToken);
-            if (parsed.GetValue(successor) == Used)
-                await RecordRestoreAsync(context, cancellationToken);
-            else
-                await RemoveMarkAsync(database, cancellationToken);
-            await context.Output.WriteLineAsync("Nodes can start on this database again. Never start a node on its successor.");
+            var retirement = await RequireRetiredAsync(database, cancellationToken);
+            var wasUsed = parsed.GetValue(successor) == Used;
+            await ReactivateAsync(context, wasUsed, cancellationToken);
+            var own = database.Locate();
+            foreach (var line in wasUsed ? DescribeUsed(retirement.Successor, own) : DescribeUnused(retirement.Successor, own))
+                await context.Output.WriteLineAsync(line);
             return ExitCodes.Ok;
         }));
         return command;
@@ -55,29 +55,61 @@ internal static class ReactivateCommand
         yield return "  approvals-server db reactivate --successor used    (earlier approvals expire)";
     }
 
-    private static async Task RequireRetiredAsync(DatabaseOptions database, CancellationToken cancellationToken)
+    private static async Task<Retirement> RequireRetiredAsync(DatabaseOptions database, CancellationToken cancellationToken)
     {
         await using var storage = AuditCommand.Open(database);
-        if ((await storage.GetRequiredService<ISchema>().CompareAsync(cancellationToken)).Retirement is null)
-        {
-            throw new InvalidOperationException(
+        return (await storage.GetRequiredService<ISchema>().CompareAsync(cancellationToken)).Retirement
+            ?? throw new InvalidOperationException(
                 "The configured database is not retired, so nothing was changed. Check Database:ConnectionString. "
                 + "To record that a copy of this database was used, run 'db carry-over --none'.");
+    }
+
+    private static async Task ReactivateAsync(CommandContext context, bool wasUsed, CancellationToken cancellationToken)
+    {
+        var database = context.Settings.Database;
+        if (wasUsed)
+        {
+            await new CarryOver(AuditCommand.Open).RunAsync(
+                database, previous: null, earlierFiles: [], context.Progress.Report, cancellationToken);
+            context.Progress.Clear();
         }
-    }
 
-    private static async Task RemoveMarkAsync(DatabaseOptions database, CancellationToken cancellationToken)
-    {
         await using var storage = AuditCommand.Open(database);
-        await DatabaseRetirement.ReactivateAsync(storage, cancellationToken);
+        await DatabaseRetirement.ReactivateAsync(storage, wasUsed, cancellationToken);
     }
 
-    private static async Task RecordRestoreAsync(CommandContext context, CancellationToken cancellationToken)
+    private static IEnumerable<string> DescribeUnused(DatabaseLocation? successor, DatabaseLocation own)
     {
-        var result = await new CarryOver(AuditCommand.Open).RunAsync(
-            context.Settings.Database, previous: null, earlierFiles: [], context.Progress.Report, cancellationToken);
-        context.Progress.Clear();
-        foreach (var line in CarryOverCommand.Describe(result, lost: null, isListSaved: false))
-            await context.Output.WriteLineAsync(line);
+        yield return "Nodes can start on this database again.";
+        // After a restore, this database usually returns to the successor's location, which must not be named for deletion.
+        if (successor is null || successor == own)
+        {
+            yield return "Warning: If you kept the successor, delete it now. A node on it could start the same approvals again.";
+            yield break;
+        }
+
+        yield return $"Warning: The successor is {successor.Description}. A node on it could start the same approvals again.";
+        yield return "Delete the successor now, unless this database has taken its place.";
+    }
+
+    private static IEnumerable<string> DescribeUsed(DatabaseLocation? successor, DatabaseLocation own)
+    {
+        yield return "Nodes can start on this database again. Never run nodes on both this database and its successor.";
+        if (successor is not null)
+            yield return $"The successor was written to {successor.Description}.";
+        yield return "Earlier approvals, allowances, sessions and invitation links have expired.";
+        yield return "Earlier pending requests show a notice, and are never approved by their timeout.";
+        yield return "This database lacks the successor's changes, such as a freeze, a key revocation or an erasure.";
+        yield return $"To keep them, do not start a node yet: {RouteFrom(successor, own)}.";
+        yield return "Otherwise, check every 'Administration log entry' and 'Restriction on request' in the successor's server log.";
+    }
+
+    private static string RouteFrom(DatabaseLocation? successor, DatabaseLocation own)
+    {
+        if (successor?.Provider != own.Provider)
+            return "copy the successor to an empty database with 'db copy', and use that database instead";
+        return own.Provider == DatabaseOptions.Postgres
+            ? "run 'db carry-over --from' with the successor's connection string"
+            : "move this database's files aside, put the successor's files back, and run 'db restore' with this database as the file";
     }
 }
