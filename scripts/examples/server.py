@@ -73,12 +73,10 @@ class Server:
         itself."""
         for request in self._list("approvals/pending?limit=200"):
             if request["id"] not in self._demo_requests:
-                self._call(
-                    _OPERATOR,
-                    "POST",
-                    f"approvals/{request['id']}/cancel",
-                    '{"reason": "The page has ended."}',
-                )
+                self._end(request, "cancel")
+        valid = f"policy={POLICY}&effectiveStatus=approved&limit=200"
+        for request in self._list(f"approvals/history?{valid}"):
+            self._end(request, "revoke")
         for kind in ("freeze-schedules", "freezes"):
             for item in self._list(kind):
                 self._call(_OPERATOR, "DELETE", f"{kind}/{item['id']}")
@@ -142,6 +140,10 @@ class Server:
                 action.body,
             )
         return bool(ids)
+
+    def _end(self, request: dict[str, Any], verb: str) -> None:
+        path = f"approvals/{request['id']}/{verb}"
+        self._call(_OPERATOR, "POST", path, '{"reason": "The page ended."}')
 
     def _list(
         self, path: str, person: str = _OPERATOR
