@@ -27,6 +27,21 @@ public sealed partial class DocumentationTests
         File.ReadAllText(Built.Documentation).ShouldBe(expected, "docs/reference/command-line.md is out of date. Run this test with UPDATE_GOLDEN=1 to regenerate it.");
     }
 
+    [Fact]
+    public void Every_command_has_one_heading_to_link_to()
+    {
+        var headings = Page.Split('\n').Where(line => line.StartsWith("### `approvals ", StringComparison.Ordinal));
+
+        headings.ShouldBe(Root.Subcommands.SelectMany(command => PathsOf(command, "approvals")).Select(path => $"### `{path}`"));
+
+        static IEnumerable<string> PathsOf(Command command, string parent)
+        {
+            var path = $"{parent} {command.Name}";
+            var children = command.Subcommands.SelectMany(child => PathsOf(child, path));
+            return command.Action is null ? children : children.Prepend(path);
+        }
+    }
+
     [Theory]
     [InlineData("2026-01-31")]
     [InlineData("2026-01-31T22:00")]

@@ -9,18 +9,25 @@ internal static partial class CommandReference
 {
     public static string GlobalOptions(RootCommand root) => Table("Option", root.Options.Where(option => option.Recursive && option.Name != "--help").Select(RowOf));
 
-    /// <summary>Lists each command with its arguments and options, as <c>--help</c> describes them.</summary>
-    public static string Commands(RootCommand root) => string.Concat(root.Subcommands.SelectMany(command => ItemsOf(command, "")));
+    /// <summary>Gives each command a section with its arguments and options, as <c>--help</c> describes them.</summary>
+    public static string Commands(RootCommand root) =>
+        string.Join('\n', root.Subcommands.SelectMany(command => SectionsOf(command, "approvals")));
 
-    private static IEnumerable<string> ItemsOf(Command command, string parent)
+    private static IEnumerable<string> SectionsOf(Command command, string parent)
     {
-        var path = $"{parent} {command.Name}".TrimStart();
+        var path = $"{parent} {command.Name}";
         var symbols = command.Options.Concat<Symbol>(command.Arguments).Append(command);
         symbols.ShouldAllBe(symbol => !string.IsNullOrWhiteSpace(symbol.Description), $"something in {path} has no description");
-        var usage = string.Join(' ', command.Arguments.Select(UsageOf).Prepend(path));
+        var sections = command.Subcommands.SelectMany(child => SectionsOf(child, path));
+        return command.Action is null ? sections : sections.Prepend(SectionOf(command, path));
+    }
+
+    /// <summary>The heading omits the arguments, so that its anchor stays the same when they change.</summary>
+    private static string SectionOf(Command command, string path)
+    {
+        var usage = command.Arguments.Count == 0 ? "" : $" Usage: `{path} {string.Join(' ', command.Arguments.Select(UsageOf))}`.";
         var details = string.Concat(command.Arguments.Select(ItemOf).Concat(command.Options.Select(ItemOf)));
-        var items = command.Subcommands.SelectMany(child => ItemsOf(child, path));
-        return command.Action is null ? items : items.Prepend($"- `{usage}`: {DescriptionOf(command)}\n{details}");
+        return $"### `{path}`\n\n{DescriptionOf(command)}{usage}\n\n{details}".TrimEnd() + "\n";
     }
 
     private static string UsageOf(Argument argument) => argument.Arity.MinimumNumberOfValues == 0 || argument.HasDefaultValue ? $"[{argument.Name}]" : argument.Name;
@@ -28,10 +35,10 @@ internal static partial class CommandReference
     private static string ItemOf(Argument argument)
     {
         var defaultValue = argument.HasDefaultValue ? $" Default: `{argument.GetDefaultValue()}`." : "";
-        return $"  - `{argument.Name}`: {DescriptionOf(argument)}{defaultValue}\n";
+        return $"- `{argument.Name}`: {DescriptionOf(argument)}{defaultValue}\n";
     }
 
-    private static string ItemOf(Option option) => $"  - {NamesOf(option)}: {HelpOf(option)}\n";
+    private static string ItemOf(Option option) => $"- {NamesOf(option)}: {HelpOf(option)}\n";
 
     private static string RowOf(Option option) => Row(NamesOf(option), HelpOf(option));
 

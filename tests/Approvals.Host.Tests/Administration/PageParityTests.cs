@@ -41,7 +41,7 @@ public sealed class PageParityTests
         foreach (var (action, (route, command)) in Equivalents)
         {
             routes.ShouldContain(route, action);
-            commands.ShouldContain($"\n- `{command} ", Case.Sensitive, action);
+            commands.ShouldContain($"\n### `approvals {command}`\n", Case.Sensitive, action);
         }
     }
 
