@@ -7,9 +7,11 @@ WORKDIR /source
 COPY Directory.Build.props Directory.Packages.props global.json BannedSymbols.txt cluster.hocon .editorconfig ./
 COPY src/ src/
 # The documentation, which the service shows at /docs/guide.
-COPY README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md ./
+COPY README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md LICENSE docker-compose.yml ./
 COPY docs/ docs/
-COPY deploy/README.md deploy/
+COPY clients/python/README.md clients/python/
+COPY clients/typescript/README.md clients/typescript/
+COPY deploy/ deploy/
 COPY samples/ samples/
 # The core assemblies are compiled ahead of time, which shortens the start.
 RUN dotnet publish src/Approvals.Host -c Release -a $TARGETARCH -p:AheadOfTime=core -p:DebugType=none -p:RunAnalyzers=false -o /app --nologo && mkdir /data

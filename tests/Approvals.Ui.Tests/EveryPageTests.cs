@@ -32,6 +32,7 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
         "/groups", "/groups/members?group=security", "/keys", "/keys/new", "/agents", "/deliveries", "/deliveries?status=sent",
         "/cluster", "/settings",
         "/nowhere", "/docs/guide", "/docs/guide/admin-guide", "/docs/guide?q=vote%20stage", "/docs/errors",
+        "/docs/guide/samples-policies-refunds.json",
         "/sign-in", "/forgot-password", site.Invitation,
     ];
 

@@ -8,7 +8,8 @@ internal sealed class GuideAddresses(Links links)
     /// <summary>The address of the table of contents, from the service's own root.</summary>
     public const string Root = "/docs/guide";
 
-    private static readonly Dictionary<string, string> Names = GuideFiles.Documents.ToDictionary(document => document, NameOf, StringComparer.Ordinal);
+    private static readonly Dictionary<string, string> Names =
+        GuideFiles.Documents.Concat(GuideFiles.Examples).ToDictionary(path => path, NameOf, StringComparer.Ordinal);
 
     /// <summary>The pages that took over the content of removed pages, so that bookmarks and links from earlier releases keep working.</summary>
     public static IReadOnlyDictionary<string, string> Moved { get; } = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase)
@@ -43,17 +44,18 @@ internal sealed class GuideAddresses(Links links)
 
     /// <summary>
     /// The last part of the address of a page: <c>api</c> for <c>docs/reference/api.md</c>, <c>samples-shell</c> for
-    /// <c>samples/shell/README.md</c>.
+    /// <c>samples/shell/README.md</c>. An example file keeps its extension: <c>samples-shell-approved.sh</c>.
     /// </summary>
     public static string NameOf(string document)
     {
-        var path = document[..^".md".Length];
+        var path = document.EndsWith(".md", StringComparison.Ordinal) ? document[..^".md".Length] : document;
         if (path.EndsWith("/README", StringComparison.Ordinal))
             path = path[..^"/README".Length];
         return path.Split('/') switch
         {
             ["docs", "adr", var record] => $"adr-{record}",
             ["docs", .., var page] => page,
+            ["src", "Approvals.Client"] => "clients-dotnet",
             var parts => string.Join('-', parts).ToLowerInvariant(),
         };
     }
@@ -75,6 +77,11 @@ internal sealed class GuideAddresses(Links links)
         if (GuideFiles.PictureName(path) is { } picture)
             return links.To($"{Root}/images/{picture}");
         // A folder of documents has no page of its own. The table of contents lists them.
-        return path.EndsWith('/') && Names.Keys.Any(other => other.StartsWith(path, StringComparison.Ordinal)) ? links.To(Root) : null;
+        var isFolderOfDocuments = path.EndsWith('/') && GuideFiles.Documents.Any(other => other.StartsWith(path, StringComparison.Ordinal));
+        return isFolderOfDocuments ? links.To(Root) : null;
     }
+
+    /// <summary>The URL for a path such as <c>/docs/guide/tutorial</c>; null for any other text.</summary>
+    public string? FindPrinted(string text) =>
+        text == Root || text.StartsWith(Root + "/", StringComparison.Ordinal) ? links.To(text) : null;
 }

@@ -22,7 +22,10 @@ internal static class GuideFiles
     private static readonly Lazy<Dictionary<string, string>> PictureNames = new(() => Pictures.Value.ToDictionary(picture => picture.Value, picture => picture.Key, StringComparer.Ordinal));
 
     /// <summary>The paths of the Markdown files, in alphabetical order.</summary>
-    public static IEnumerable<string> Documents => Resources.Keys.Where(path => path.EndsWith(".md", StringComparison.Ordinal)).Order(StringComparer.Ordinal);
+    public static IEnumerable<string> Documents => Resources.Keys.Where(IsDocument).Order(StringComparer.Ordinal);
+
+    /// <summary>The paths of the other text files that documents link to.</summary>
+    public static IEnumerable<string> Examples => Resources.Keys.Where(path => !IsDocument(path) && !IsPicture(path));
 
     public static string Read(string path)
     {
@@ -36,7 +39,9 @@ internal static class GuideFiles
     /// <summary>Opens the picture with this last part of an address; null when there is none.</summary>
     public static Stream? OpenPicture(string name) => Pictures.Value.TryGetValue(name, out var path) ? Open(path) : null;
 
-    private static Stream Open(string path) => Assembly.GetManifestResourceStream(Resources[path])!;
+    public static Stream Open(string path) => Assembly.GetManifestResourceStream(Resources[path])!;
+
+    private static bool IsDocument(string path) => path.EndsWith(".md", StringComparison.Ordinal);
 
     private static bool IsPicture(string path) => path.EndsWith(".png", StringComparison.Ordinal) || path.EndsWith(".svg", StringComparison.Ordinal);
 

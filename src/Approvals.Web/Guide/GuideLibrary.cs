@@ -18,6 +18,9 @@ public sealed class GuideLibrary : IDisposable
     private readonly Lazy<Dictionary<string, GuidePage>> pages;
     private readonly Lazy<GuideSearch> search;
 
+    private readonly Dictionary<string, Lazy<GuideExample>> examples = GuideFiles.Examples
+        .ToDictionary(GuideAddresses.NameOf, path => new Lazy<GuideExample>(() => ExampleOf(path)), StringComparer.OrdinalIgnoreCase);
+
     public GuideLibrary(Links links)
     {
         addresses = new GuideAddresses(links);
@@ -29,6 +32,8 @@ public sealed class GuideLibrary : IDisposable
     public IReadOnlyList<GuideGroup> Groups => groups.Value;
 
     public GuidePage? Find(string name) => pages.Value.GetValueOrDefault(name);
+
+    public GuideExample? FindExample(string name) => examples.GetValueOrDefault(name)?.Value;
 
     /// <summary>The first search builds the index, because most nodes never get one.</summary>
     public GuideResults Search(string query) => search.Value.Find(query);
@@ -81,6 +86,12 @@ public sealed class GuideLibrary : IDisposable
                 Sections = sections,
             };
         }
+    }
+
+    private static GuideExample ExampleOf(string path)
+    {
+        var html = GuideCodeRenderer.HtmlOf("file", GuideFiles.Read(path), Path.GetExtension(path).TrimStart('.'));
+        return new GuideExample(GuideAddresses.NameOf(path), path, html);
     }
 
     private static Table ContentsOf(MarkdownDocument overview) =>

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text;
 using Markdig;
 using Markdig.Extensions.AutoIdentifiers;
@@ -96,13 +97,12 @@ internal static class GuideMarkdown
     {
         foreach (var heading in document.Descendants<HeadingBlock>())
             LinkToItself(heading);
-        // A part that scrolls sideways can be scrolled with the keyboard only when it can have the focus.
-        foreach (var code in document.Descendants<CodeBlock>())
-            code.GetAttributes().AddPropertyIfNotExist("tabindex", "0");
+        foreach (var code in document.Descendants<CodeInline>().Where(code => code.Parent is not LinkInline).ToList())
+            LinkPrintedPath(code, addresses);
         using var writer = new StringWriter();
         var renderer = new HtmlRenderer(writer) { LinkRewriter = link => addresses.Find(path, link) ?? link };
         Pipeline.Setup(renderer);
-        renderer.ObjectRenderers.FindExact<CodeBlockRenderer>()!.OutputAttributesOnPre = true;
+        renderer.ObjectRenderers.Replace<CodeBlockRenderer>(new GuideCodeRenderer());
         renderer.ObjectRenderers.Replace<HtmlTableRenderer>(new ScrollingTableRenderer());
         renderer.ObjectRenderers.Replace<LinkInlineRenderer>(new GuideLinkRenderer(path, addresses));
         renderer.Render(document);
@@ -113,6 +113,15 @@ internal static class GuideMarkdown
     {
         heading.Inline!.FirstChild!.InsertBefore(new HtmlInline($"<a href=\"#{heading.GetAttributes().Id}\">"));
         heading.Inline.AppendChild(new HtmlInline("</a>"));
+    }
+
+    /// <summary>A package's README is also shown by its registry, so it prints paths on the server instead of relative links.</summary>
+    private static void LinkPrintedPath(CodeInline code, GuideAddresses addresses)
+    {
+        if (addresses.FindPrinted(code.Content) is not { } url)
+            return;
+        code.InsertBefore(new HtmlInline($"<a href=\"{WebUtility.HtmlEncode(url)}\">"));
+        code.InsertAfter(new HtmlInline("</a>"));
     }
 
     private sealed class ScrollingTableRenderer : HtmlTableRenderer

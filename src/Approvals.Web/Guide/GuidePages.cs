@@ -25,10 +25,19 @@ internal static class GuidePages
 
     private static IResult ShowPage(string name, GuideLibrary library, HttpContext context)
     {
+        if (library.FindExample(name) is { } example)
+            return ShowExample(example, library, context);
         var page = library.Find(name);
         if (page is null && GuideAddresses.Moved.TryGetValue(name, out var successor))
             return Results.Redirect(context.Links().To($"{GuideAddresses.Root}/{successor}"), permanent: true);
         return Page.Of<DocumentPage>(new DocumentModel(library.Groups, page), page is null ? StatusCodes.Status404NotFound : StatusCodes.Status200OK);
+    }
+
+    private static IResult ShowExample(GuideExample example, GuideLibrary library, HttpContext context)
+    {
+        if (context.Request.Query.ContainsKey("download"))
+            return Results.Stream(GuideFiles.Open(example.Path), "application/octet-stream", Path.GetFileName(example.Path));
+        return Page.Of<ExamplePage>(new ExampleModel(library.Groups, example));
     }
 
     private static IResult ShowErrorCodes() => Page.Of<ErrorCodesPage>(ErrorKind.All.OrderBy(kind => kind.Status).ToList());

@@ -1,0 +1,3 @@
+namespace Approvals.Web.Guide;
+
+public sealed record ExampleModel(IReadOnlyList<GuideGroup> Groups, GuideExample Example);
