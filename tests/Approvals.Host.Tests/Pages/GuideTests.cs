@@ -70,6 +70,7 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
     {
         var page = Library.Find("command-line")!;
         page.Sections.Select(section => section.Anchor).ShouldBeSubsetOf(new MarkdownPage("docs/reference/command-line.md").Anchors);
+        page.Sections.ShouldContain(section => section.Anchor == "approvals-group-add");
         Library.Find("settings")!.Sections.ShouldContain(section => section.Anchor == "rate-limits-connections-and-proxies");
         Library.Find("metrics-reference")!.Sections.ShouldContain(section => section.Anchor == "net-runtime-metrics");
     }
@@ -106,7 +107,7 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
     public async Task Drawing_is_sent_with_a_policy_that_allows_its_own_styles_and_no_scripts()
     {
         using var visitor = shared.Site.Visitor();
-        var address = Drawing().Match((await visitor.GetAsync(Root + "/requests")).Text).Groups["address"].Value;
+        var address = Drawing().Match((await visitor.GetAsync(Root + "/concepts")).Text).Groups["address"].Value;
         var answer = await visitor.GetAsync(address);
         answer.Status.ShouldBe(200, address);
         answer.Header("Content-Type").ShouldBe("image/svg+xml");
@@ -131,28 +132,28 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
     [InlineData("add-a-channel", "first-change")]
     [InlineData("browsers", "admin-guide")]
     [InlineData("clustering", "cluster")]
-    [InlineData("embedding", "client")]
+    [InlineData("embedding", "samples-embed")]
     [InlineData("faq", "troubleshooting")]
     [InlineData("glossary", "concepts")]
-    [InlineData("identity", "groups")]
+    [InlineData("identity", "permissions")]
     [InlineData("keys-and-receipts", "api-keys")]
     [InlineData("kubernetes", "install")]
     [InlineData("limits", "api")]
     [InlineData("local-accounts", "sign-in")]
     [InlineData("messages", "slack")]
-    [InlineData("migrations", "upgrade")]
+    [InlineData("migrations", "compatibility")]
     [InlineData("notifications", "delivery")]
     [InlineData("pages", "user-guide")]
     [InlineData("receipts", "redeem")]
     [InlineData("reliability", "guarantees")]
-    [InlineData("results", "integrations")]
+    [InlineData("results", "starting")]
     [InlineData("reverse-proxy", "admin-guide")]
-    [InlineData("revoking", "integrations")]
+    [InlineData("revoking", "starting")]
     [InlineData("scim", "groups")]
     [InlineData("systemd", "install")]
     [InlineData("teams-and-discord", "slack")]
     [InlineData("templates", "delivery")]
-    [InlineData("text-and-names", "groups")]
+    [InlineData("text-and-names", "permissions")]
     [InlineData("unusual", "architecture")]
     public async Task Removed_page_redirects_permanently_to_its_successor(string removed, string successor)
     {

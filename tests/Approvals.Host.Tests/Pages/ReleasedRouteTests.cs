@@ -36,6 +36,29 @@ public sealed class ReleasedRouteTests(SharedBrowserTestHost shared)
         }
     }
 
+    /// <summary>The file lists the sections that the clients, servers, API descriptions and alert rules of releases link to.</summary>
+    [Fact]
+    public async Task Every_linked_section_of_the_manual_exists_or_leads_to_its_new_place()
+    {
+        using var client = new HttpClient { BaseAddress = shared.Site.Url };
+        foreach (var link in LinesOf("guide-sections.txt"))
+        {
+            var element = await ElementOfAsync($"/docs/guide/{link}");
+            if (element.StartsWith("<a ", StringComparison.Ordinal))
+                element = await ElementOfAsync(element.Split("href=\"")[1].Split('"')[0]);
+            element.ShouldMatch("^<h[1-4] ", link);
+        }
+
+        // The start tag of the element that a URL points to. Without a fragment, that is the page's title.
+        async Task<string> ElementOfAsync(string url)
+        {
+            var parts = url.Split('#');
+            var tags = (await client.GetStringAsync(parts[0])).Split('<').Select(tag => $"<{tag}");
+            var marker = parts.Length == 1 ? "<h1 " : $" id=\"{parts[1]}\"";
+            return tags.Where(tag => tag.Contains(marker, StringComparison.Ordinal)).ShouldHaveSingleItem(url);
+        }
+    }
+
     private static string[] LinesOf(string file) =>
         Repository.Read($"tests/Approvals.Host.Tests/Golden/{file}").Split('\n', StringSplitOptions.RemoveEmptyEntries);
 }
