@@ -55,7 +55,12 @@ public sealed class GuideLibrary : IDisposable
         var overview = PageOf(Overview, "Overview");
         var found = new List<GuideGroup>();
         foreach (var row in ContentsOf(documents[Overview]).Skip(1).Cast<TableRow>())
-            found.Add(new GuideGroup(Capital(GuideMarkdown.TextOf(row[0])), [.. row[1].Descendants<LinkInline>().SelectMany(link => PagesOf(link))]));
+        {
+            var group = Capital(GuideMarkdown.TextOf(row[0]));
+            var listed = row[1].Descendants<LinkInline>().SelectMany(PagesOf);
+            found.Add(new GuideGroup(group, [.. listed.Select(page => page with { IsReference = group == "Reference" })]));
+        }
+
         found[0] = found[0] with { Pages = [overview, .. found[0].Pages] };
         if (rest.Count > 0)
             found.Add(new GuideGroup("More", [.. rest.Order(StringComparer.Ordinal).ToList().Select(path => PageOf(path, HeadingOf(path)))]));

@@ -15,4 +15,7 @@ public sealed record GuidePage
     public required string Html { get; init; }
 
     public required IReadOnlyList<GuideSection> Sections { get; init; }
+
+    /// <summary>Whether the table of contents lists the page under "Reference".</summary>
+    public bool IsReference { get; init; }
 }

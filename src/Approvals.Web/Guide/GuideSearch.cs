@@ -23,6 +23,13 @@ public sealed class GuideSearch : IDisposable
 
     private const double TitleWeight = 1.2;
     private const double HeadingWeight = 1.5;
+    private const double PhraseWeight = 2;
+
+    /// <summary>A task page with an example is a better first answer than the exact rules, to which it links.</summary>
+    private const double ReferenceWeight = 0.7;
+
+    /// <summary>Each further hit on a page is multiplied by this again, so that one page rarely takes all of the first results.</summary>
+    private const double RepeatWeight = 0.7;
 
     /// <summary>A section also gets this share of the scores of its page's other hits, because a page that returns to a topic is more likely to be about it.</summary>
     private const double PageWeight = 0.2;
@@ -31,8 +38,10 @@ public sealed class GuideSearch : IDisposable
     private const double MinShareOfBest = 0.15;
 
     private static readonly FrozenSet<string> StopWords = FrozenSet.ToFrozenSet(
-        ("a about am an and any are as at be been but by can can't could did do does doesn't don't for from get had has have how i i'm if in into is isn't it its me my need of on "
-            + "or our should so that the their them there these they this to up us want was way we were what what's when where which who why will with won't would you your").Split(' '),
+        ("a about after also am an and any are as at be been before but by can can't certain could did do does doesn't don't "
+            + "each for from get had has have how i i'm if in into is isn't it its just me my need of on only or our should so some "
+            + "than that the their them then there these they this to up us want was way we were what what's when where which who why "
+            + "will with won't would you your").Split(' '),
         StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Everyday words, and the terms that the manual uses for them.</summary>
@@ -63,7 +72,7 @@ public sealed class GuideSearch : IDisposable
         var text = string.Concat(query.Take(MaxQuery).Select(character => char.IsControl(character) ? ' ' : character));
         var typed = text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
         lock (searching)
-            return new GuideResults(string.Join(' ', typed), Rank(KeywordsOf(typed)));
+            return new GuideResults(string.Join(' ', typed), Rank(KeywordsOf(typed), text));
     }
 
     public void Dispose() => index.Dispose();
@@ -74,10 +83,21 @@ public sealed class GuideSearch : IDisposable
             .Where(word => word.Length > 1 && !StopWords.Contains(word)).Distinct(StringComparer.OrdinalIgnoreCase).Take(MaxWords),
     ];
 
-    /// <summary>The changelog and the pages for contributors mention every topic, but the manual has the answers, so they come last.</summary>
-    private static bool IsBackground(GuidePage page) =>
-        page.Name is "changelog" or "architecture" or "testing" or "contributing" or "first-change"
-        || page.Name.StartsWith("adr-", StringComparison.Ordinal);
+    /// <summary>Pages for contributors and the changelog mention every topic, so they follow the pages that have the answers.</summary>
+    private static int TierOf(GuidePage page) => page.Name switch
+    {
+        "changelog" => 2,
+        "architecture" or "testing" or "contributing" or "first-change" or "manual" => 1,
+        var name when name.StartsWith("adr-", StringComparison.Ordinal) => 1,
+        _ => 0,
+    };
+
+    /// <param name="hits">The hits on one page, with the best first.</param>
+    private static IEnumerable<(int Id, double Score)> ScoreWithinPage(List<(int Id, double Score)> hits)
+    {
+        var total = hits.Sum(hit => hit.Score);
+        return hits.Select((hit, place) => (hit.Id, (hit.Score + (PageWeight * (total - hit.Score))) * Math.Pow(RepeatWeight, place)));
+    }
 
     /// <summary>The sections that rank highest before their text is scored, and any that tie with the last of them.</summary>
     private static IEnumerable<int> Candidates(double[] rarities, double[] bonuses)
@@ -87,7 +107,7 @@ public sealed class GuideSearch : IDisposable
         return Enumerable.Range(0, estimates.Length).Where(id => estimates[id] > 0 && estimates[id] >= cutoff);
     }
 
-    private List<GuideHit> Rank(List<string> keywords)
+    private List<GuideHit> Rank(List<string> keywords, string phrase)
     {
         var terms = new List<string>();
         var (bonuses, rarities) = (new double[sections.Length], new double[sections.Length]);
@@ -114,15 +134,24 @@ public sealed class GuideSearch : IDisposable
 
         if (terms.Count == 0)
             return [];
+        // A heading that contains the whole query, such as the name of a CLI command, is what the reader is looking for.
+        HashSet<int> named = keywords.Count > 1 ? [.. index.Find(GuideIndex.TermOf(phrase), "heading")] : [];
         // The second factor favors a section that covers the whole question over one that repeats a single word.
         var ranked = index.ScoreBodies(Candidates(rarities, bonuses), terms)
-            .Select(section => (section.Id, Score: (section.Score + bonuses[section.Id]) * rarities[section.Id]))
+            .Select(section => (section.Id, Score: (section.Score + bonuses[section.Id]) * rarities[section.Id] * WeightOf(section.Id)))
             .OrderByDescending(section => section.Score).ToList();
         var best = ranked.TakeWhile(section => section.Score >= ranked[0].Score * MinShareOfBest)
-            .GroupBy(section => sections[section.Id].Page.Name, StringComparer.Ordinal).Select(page => page.Take(MaxHitsPerPage).ToList())
-            .SelectMany(page => page.Select(section => (section.Id, Score: section.Score + (PageWeight * (page.Sum(other => other.Score) - section.Score)))))
-            .OrderBy(section => IsBackground(sections[section.Id].Page)).ThenByDescending(section => section.Score).Take(MaxHits).Select(section => section.Id).ToList();
+            .GroupBy(section => sections[section.Id].Page.Name, StringComparer.Ordinal)
+            .SelectMany(page => ScoreWithinPage([.. page.Take(MaxHitsPerPage)]))
+            .OrderBy(section => TierOf(sections[section.Id].Page)).ThenByDescending(section => section.Score)
+            .Take(MaxHits).Select(section => section.Id).ToList();
         var excerpts = index.ExcerptsOf(best, terms);
         return [.. best.Select(id => new GuideHit(sections[id].Page, sections[id].Section, excerpts[id]))];
+
+        double WeightOf(int id)
+        {
+            var weight = sections[id].Page.IsReference ? ReferenceWeight : 1;
+            return named.Contains(id) ? weight * PhraseWeight : weight;
+        }
     }
 }

@@ -45,6 +45,47 @@ public sealed class GuideQuestionTests
         missed.Count.ShouldBeLessThanOrEqualTo(2, string.Join('\n', missed));
     }
 
+    /// <summary>Questions that users of other approval tools ask.</summary>
+    /// <param name="pages">The pages that answer the question. Any one of them is enough.</param>
+    [Theory]
+    [InlineData("manual approval step in GitHub Actions", "ci")]
+    [InlineData("GitLab manual job that needs a second person", "ci")]
+    [InlineData("required reviewers for a GitHub environment", "github")]
+    [InlineData("prevent self-review of a deployment", "concepts", "common-policies")]
+    [InlineData("two approvers from different teams", "common-policies")]
+    [InlineData("block deployments at the weekend", "freezes")]
+    [InlineData("deploy a hotfix during a code freeze", "freezes")]
+    [InlineData("approve automatically after a timeout", "deadlines")]
+    [InlineData("escalate to a manager if nobody answers", "deadlines")]
+    [InlineData("remind approvers", "deadlines")]
+    [InlineData("skip approval for small changes", "common-policies", "routing")]
+    [InlineData("only require approval when certain files change", "routing", "common-policies")]
+    [InlineData("cancel an older pending deployment when a new one arrives", "one-at-a-time")]
+    [InlineData("wait for approval without using a runner", "ci")]
+    [InlineData("review a terraform plan before apply", "terraform")]
+    [InlineData("human in the loop for LangGraph", "clients-python", "samples-langgraph", "clients-typescript")]
+    [InlineData("pause an Airflow DAG until someone approves", "samples-airflow")]
+    [InlineData("Temporal workflow wait for approval", "samples-temporal")]
+    [InlineData("make Claude Code ask before it runs a command", "agent-hooks")]
+    [InlineData("gate.ask", "clients-python", "clients-typescript")]
+    [InlineData("why is my job still waiting", "job-waiting")]
+    [InlineData("exit code 11", "job-failed", "command-line")]
+    [InlineData("approvers did not get a notification", "nobody-notified")]
+    [InlineData("approve from Slack", "slack", "user-guide")]
+    [InlineData("log in with Okta", "sso")]
+    [InlineData("sync groups from Entra ID", "groups", "sso")]
+    [InlineData("verify a webhook signature", "webhooks")]
+    [InlineData("SOC 2 evidence of who approved", "audit")]
+    [InlineData("schedule a nightly backup", "backup")]
+    [InlineData("Akka.Management node discovery", "cluster")]
+    public void Page_that_answers_is_among_the_first_three_results(string question, params string[] pages)
+    {
+        var hits = Library.Search(question).Hits.Take(3).ToList();
+        var found = string.Join(", ", hits.Select(hit => $"{hit.Page.Name}#{hit.Section.Anchor}"));
+
+        hits.Exists(hit => pages.Contains(hit.Page.Name, StringComparer.Ordinal)).ShouldBeTrue($"The first results are {found}.");
+    }
+
     /// <param name="answer">Words of the answer, which the first section found must contain.</param>
     [Theory]
     [InlineData("forgot password", "Forgot password")]

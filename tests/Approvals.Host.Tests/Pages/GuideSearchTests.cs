@@ -40,7 +40,31 @@ public sealed class GuideSearchTests
     [InlineData("changelog")]
     [InlineData("adr-0001-upgrades")]
     public void History_ranks_below_the_manual(string name) =>
-        Find("upgrade", Page(name, "Upgrade first.", heading: "Upgrade"), Page("manual", "Upgrade one node at a time.")).ShouldBe(["manual", name]);
+        Find("upgrade", Page(name, "Upgrade first.", heading: "Upgrade"), Page("guide", "Upgrade one node at a time.")).ShouldBe(["guide", name]);
+
+    [Fact]
+    public void Changelog_ranks_below_the_pages_for_contributors() =>
+        Find("upgrade", Page("changelog", "Upgrade, upgrade.", heading: "Upgrade"), Page("testing", "Upgrade a node.", heading: "Upgrade"),
+            Page("guide", "Upgrade one node.")).ShouldBe(["guide", "testing", "changelog"]);
+
+    [Fact]
+    public void Task_page_ranks_above_the_reference() =>
+        Find("okta", Page("reference", "Use Okta.") with { IsReference = true }, Page("task", "Use Okta.")).ShouldBe(["task", "reference"]);
+
+    [Fact]
+    public void Heading_with_the_whole_query_ranks_above_one_with_its_words()
+    {
+        var command = Page("command", "Text.", heading: "approvals key create") with { IsReference = true };
+        Find("key create", Page("task", "Text.", heading: "Create a key"), command).ShouldBe(["command", "task"]);
+    }
+
+    [Fact]
+    public void One_page_does_not_take_all_of_the_first_results()
+    {
+        var page = Page("several", "Use Okta.");
+        var several = page with { Sections = [page.Sections[0], page.Sections[0], page.Sections[0]] };
+        Find("okta", several, Page("one", "Use Okta.")).Take(3).ShouldContain("one", StringComparer.Ordinal);
+    }
 
     [Fact]
     public void Excerpt_is_short_and_marks_the_matches()

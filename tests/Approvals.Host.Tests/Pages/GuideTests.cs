@@ -190,6 +190,7 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
     [InlineData("rolling upgrade", "upgrade")]
     [InlineData("handle a GDPR request", "privacy")]
     [InlineData("pagination", "api")]
+    [InlineData("approvals key create", "command-line")]
     [InlineData("what is the maximum size of a request body", "api")]
     [InlineData("Cluster:Remoting:PublicPort", "settings")]
     public void Search_puts_the_page_that_answers_a_question_first(string question, string page) => Library.Search(question).Hits[0].Page.Name.ShouldBe(page);
