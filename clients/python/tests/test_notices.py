@@ -12,8 +12,10 @@ class Holds(unittest.TestCase):
         rejection = "will be rejected at 2027-01-04T18:00:00Z"
         self.assertIn(rejection, self.line("2027-01-08T16:00:00Z", ready=True))
         self.assertIn(rejection, self.line(None, ready=True))
-        self.assertNotIn(rejection, self.line("2027-01-04T17:59:59Z", ready=True))
-        self.assertNotIn(rejection, self.line("2027-01-08T16:00:00Z", ready=False))
+        earlier = self.line("2027-01-04T17:59:59Z", ready=True)
+        self.assertNotIn(rejection, earlier)
+        unready = self.line("2027-01-08T16:00:00Z", ready=False)
+        self.assertNotIn(rejection, unready)
 
     def line(self, until: Optional[str], ready: bool) -> str:
         hold = {"kind": "freeze", "reason": "Weekdays", "until": until, "ready": ready}

@@ -84,7 +84,8 @@ public sealed class EventCompletenessTests
 
         var section = reader.ReadToEnd().Split("\n## ").Single(part => part.StartsWith(heading, StringComparison.Ordinal));
 
-        section.ShouldContain($"\n| `{word}` | ", Case.Sensitive, $"Add a row for `{word}` under \"{heading}\" in docs/reference/events.md.");
+        var advice = $"Add a row for `{word}` under \"{heading}\" in docs/reference/events.md.";
+        section.ShouldContain($"\n| `{word}` | ", Case.Sensitive, advice);
     }
 
     private static bool IsWithin(string path, string parent) => (path + ".").StartsWith(parent + ".", StringComparison.Ordinal);

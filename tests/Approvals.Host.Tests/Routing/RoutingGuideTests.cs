@@ -4,7 +4,7 @@ using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Routing;
 
-/// <summary>Every JSON block in the guides to conditions and common policies is a policy that the server accepts, with examples that pass.</summary>
+/// <summary>Every JSON block in the guides to conditions and common policies is a valid policy, with examples that pass.</summary>
 [Collection(WithSqliteServices.Name)]
 public sealed class RoutingGuideTests(SqliteServices services)
 {

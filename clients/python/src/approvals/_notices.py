@@ -70,7 +70,7 @@ class Notices:
         if pending.hold is not None:
             text = f"On hold {describe_hold(pending.hold)}"
             rejection = _describe_rejection(pending, pending.hold)
-            # Each request has its own deadline, which must not defeat the throttle.
+            # Different deadlines must not defeat the throttle.
             shared = f"rejected {text}" if rejection else text
             self._say(rejection + text, rejection + text, shared)
 
@@ -85,8 +85,9 @@ def report_outage(failure: ApprovalsException) -> None:
 
 
 def _describe_rejection(approval: Approval, hold: Hold) -> str:
-    """Empty unless the request has its approvals, and cannot outlast its hold."""
-    if approval.status != "pending" or not hold.ready or approval.deadline is None:
+    """Empty unless the request is ready, and cannot outlast its hold."""
+    is_ready = approval.status == "pending" and hold.ready
+    if not is_ready or approval.deadline is None:
         return ""
     if hold.until is not None and hold.until < approval.deadline:
         return ""

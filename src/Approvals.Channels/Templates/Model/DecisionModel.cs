@@ -7,7 +7,9 @@ using Approvals.Domain.Routing;
 
 namespace Approvals.Channels.Templates.Model;
 
-/// <summary>The variables about a decision, as docs/reference/message-templates.md describes them. A revocation replaces the decision.</summary>
+/// <summary>
+/// The variables about a decision, as docs/reference/message-templates.md describes them. A revocation replaces the decision.
+/// </summary>
 internal static class DecisionModel
 {
     private const int MaxSkippedText = 1000;
