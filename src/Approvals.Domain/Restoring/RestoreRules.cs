@@ -13,6 +13,7 @@ namespace Approvals.Domain.Restoring;
 public static class RestoreRules
 {
     private const string Reason = "The database was restored, and this request was decided or restricted after the backup.";
+    private const string ReasonAfterUse = Reason + " Its action may already have run. Check that before you ask again.";
 
     private static readonly Caller Server = new(ServerNames.Server, [], Roles.Operator);
 
@@ -43,10 +44,12 @@ public static class RestoreRules
         var approvesItself = later.Approval is Approval.Decided
             && (restored.TimeoutAction == TimeoutAction.Approve || restored.Ready is not null);
         var mustEnd = isSpent || approvesItself || isErased || names.Count > 0;
+        var mayHaveRun = later.WasUsed || later.Approval is Approval.Decided { AttemptCount: > 0 };
+        var reason = mayHaveRun ? ReasonAfterUse : Reason;
         if (restored is Approval.Pending && (mustEnd || !TryRestrictVotes(context, later) || !TryReopen(context, later)))
-            CompletionRules.Cancel(context, new ApprovalCommand.Cancel(Server, Reason));
+            CompletionRules.Cancel(context, new ApprovalCommand.Cancel(Server, reason));
         else if (isSpent && !WasCancelledByRestore(later.Approval))
-            RevocationRules.Revoke(context, new ApprovalCommand.Revoke(Server, Reason));
+            RevocationRules.Revoke(context, new ApprovalCommand.Revoke(Server, reason));
         if (isErased)
             CompletionRules.Erase(context, new ApprovalCommand.Erase(Server, Reason));
         foreach (var name in names)

@@ -151,6 +151,20 @@ public sealed class ResultTests
     }
 
     [Fact]
+    public void Restore_says_that_a_cancelled_request_may_have_run()
+    {
+        var pending = Given(Requested(Deployment)).Approval!;
+
+        ReasonAfter(Granted().When(Run).Decision(), wasUsed: true).ShouldContain("may already have run");
+        ReasonAfter(Granted().When(Run).When(Failure).Decision(), wasUsed: false).ShouldContain("may already have run");
+        ReasonAfter(Given(Requested(Deployment), Rejected(Bob), Rejected(Ann)).Approval!, wasUsed: false).ShouldNotContain("have run");
+
+        string ReasonAfter(Approval lost, bool wasUsed) =>
+            RestoreRules.Restrict(pending, new LaterState(lost, LostEvents: null, wasUsed), [], lost.UpdatedAt).After
+                .ShouldBeOfType<Approval.Decided>().Decision.Reason!;
+    }
+
+    [Fact]
     public void In_app_only_choice_of_an_earlier_version_covers_failures()
     {
         var stored = PersonalPreferences.Events.Keys.Where(name => name != "resultReported")
