@@ -18,8 +18,9 @@ class Holds(unittest.TestCase):
         self.assertNotIn(rejection, unready)
 
     def line(self, until: Optional[str], ready: bool) -> str:
-        hold = {"kind": "freeze", "reason": "Weekdays", "until": until, "ready": ready}
-        held = Approval(status="pending", deadline="2027-01-04T18:00:00Z", hold=hold)
+        hold = dict(kind="freeze", reason="Weekdays", until=until, ready=ready)
+        deadline = "2027-01-04T18:00:00Z"
+        held = Approval(status="pending", deadline=deadline, hold=hold)
         with self.assertLogs("approvals") as logs:
             Notices().report_request(held)
         return logs.output[0]

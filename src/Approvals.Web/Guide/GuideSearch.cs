@@ -38,8 +38,8 @@ public sealed class GuideSearch : IDisposable
     private const double MinShareOfBest = 0.15;
 
     private static readonly FrozenSet<string> StopWords = FrozenSet.ToFrozenSet(
-        ("a about after also am an and any are as at be been before but by can can't certain could did do does doesn't don't "
-            + "each for from get had has have how i i'm if in into is isn't it its just me my need of on only or our should so some "
+        ("a about after also am an and any are as at be been before but by can can't cannot certain could did do does doesn't "
+            + "don't each for from get had has have how i i'm if in into is isn't it its just me my need of on only or our should so some "
             + "than that the their them then there these they this to up us want was way we were what what's when where which who why "
             + "will with won't would you your").Split(' '),
         StringComparer.OrdinalIgnoreCase);
@@ -72,7 +72,7 @@ public sealed class GuideSearch : IDisposable
         var text = string.Concat(query.Take(MaxQuery).Select(character => char.IsControl(character) ? ' ' : character));
         var typed = text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
         lock (searching)
-            return new GuideResults(string.Join(' ', typed), Rank(KeywordsOf(typed), text));
+            return new GuideResults(string.Join(' ', typed), Rank(KeywordsOf(typed), text, isPhrase: typed.Length > 1));
     }
 
     public void Dispose() => index.Dispose();
@@ -107,7 +107,7 @@ public sealed class GuideSearch : IDisposable
         return Enumerable.Range(0, estimates.Length).Where(id => estimates[id] > 0 && estimates[id] >= cutoff);
     }
 
-    private List<GuideHit> Rank(List<string> keywords, string phrase)
+    private List<GuideHit> Rank(List<string> keywords, string phrase, bool isPhrase)
     {
         var terms = new List<string>();
         var (bonuses, rarities) = (new double[sections.Length], new double[sections.Length]);
@@ -135,7 +135,7 @@ public sealed class GuideSearch : IDisposable
         if (terms.Count == 0)
             return [];
         // A heading that contains the whole query, such as the name of a CLI command, is what the reader is looking for.
-        HashSet<int> named = keywords.Count > 1 ? [.. index.Find(GuideIndex.TermOf(phrase), "heading")] : [];
+        HashSet<int> named = isPhrase ? [.. index.Find(GuideIndex.TermOf(phrase), "heading")] : [];
         // The second factor favors a section that covers the whole question over one that repeats a single word.
         var ranked = index.ScoreBodies(Candidates(rarities, bonuses), terms)
             .Select(section => (section.Id, Score: (section.Score + bonuses[section.Id]) * rarities[section.Id] * WeightOf(section.Id)))
