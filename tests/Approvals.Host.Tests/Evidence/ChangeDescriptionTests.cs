@@ -9,6 +9,7 @@ using Approvals.Host.Tests.Health;
 using Approvals.Host.Tests.Scim;
 using Approvals.Host.Tests.Support;
 using Approvals.Host.Tests.TwoPerson;
+using Approvals.Testing;
 using Approvals.Web.Audit;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
@@ -103,6 +104,8 @@ public sealed partial class ChangeDescriptionTests(ITestOutputHelper output)
         await server.RunAsync("db", "backup", backup);
         await server.StopAsync();
         await server.RunAsync("db", "restore", backup);
+        await server.RunAsync("db", "copy", "--to", "postgres:" + await SharedPostgres.CreateDatabaseAsync());
+        await server.RunAsync("db", "reactivate", "--successor", "unused");
         await server.StartAsync();
 
         written.AddRange(await ReadLogAsync(written.Count));
