@@ -100,6 +100,7 @@ public sealed class GuideQuestionTests
     [InlineData("invite link expired", "72 hours")]
     [InlineData("why can't I approve my own request", "allowSelfApproval")]
     [InlineData("why can't I approve", "allowSelfApproval")]
+    [InlineData("cannot approve", "allowSelfApproval")]
     [InlineData("request is stuck", "Too few people can vote")]
     [InlineData("going on vacation", "delegate")]
     [InlineData("require two approvers", "requireMinApprovers")]
