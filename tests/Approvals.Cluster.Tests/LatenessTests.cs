@@ -88,14 +88,23 @@ public sealed class LatenessTests
     }
 
     [Fact]
-    public void Report_has_the_distribution_for_each_bound() =>
-        new LatenessReport(Enumerable.Range(1, 100).Select(late => StrictTimer(TimeSpan.FromMilliseconds(late))), DeadlineBounds.Promised).Lines().ShouldBe(
+    public void Report_has_the_distribution_for_each_bound_and_the_latest_deadlines()
+    {
+        const string Distribution = "100 samples, p50 50.0 ms, p90 90.0 ms, p95 95.0 ms, p99 99.0 ms, max 100.0 ms";
+        var timers = Enumerable.Range(1, 100).Select(late => StrictTimer(TimeSpan.FromMilliseconds(late)));
+
+        var lines = new LatenessReport(timers, DeadlineBounds.Promised).Lines().ToList();
+
+        lines[..5].ShouldBe(
         [
-            "lateness of deadlines judged against the 1 s bound: 100 samples, "
-                + "p50 50.0 ms, p90 90.0 ms, p95 95.0 ms, p99 99.0 ms, max 100.0 ms",
+            "lateness of deadlines judged against the 1 s bound: " + Distribution,
             "lateness of deadlines judged against the 3 s bound: 0 samples",
             "lateness of deadlines judged against the 10 s bound: 0 samples",
+            "  approving timeouts against the strictest bound: 0 samples",
+            "  other deadlines against the strictest bound: " + Distribution,
         ]);
+        lines[5..].Select(line => line.Split(':')[0]).ShouldBe(Enumerable.Range(0, 10).Select(place => $"  {100 - place} ms late"));
+    }
 
     [Fact]
     public void Latencies_are_printed_for_the_benchmark_unless_nothing_was_measured()
