@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using System.Globalization;
+using System.Text.Json;
 using System.Text.RegularExpressions;
 using Approvals.Application;
 using Approvals.Application.Journal;
@@ -97,10 +98,14 @@ public sealed partial class MetricsTests(MetricsTests.Node node) : IClassFixture
     [Fact]
     public async Task Metrics_name_the_version_that_the_node_reports()
     {
-        var cluster = (await service.GetAsync(User.Of("audrey", ["auditor"]), "/api/cluster")).Expect(200).Json;
-        var version = cluster.GetProperty("nodes")[0].GetProperty("version").GetString();
+        // The node writes its row in the background, after the server has started.
+        await Eventually.Async(async () => (await ReadNodesAsync()).GetArrayLength() > 0, because: "the node is not registered");
+        var version = (await ReadNodesAsync())[0].GetProperty("version").GetString();
 
         Sum(await ReadAsync(), "approvals_build_info", $"version=\"{version}\"").ShouldBe(1);
+
+        async Task<JsonElement> ReadNodesAsync() =>
+            (await service.GetAsync(User.Of("audrey", ["auditor"]), "/api/cluster")).Expect(200).Json.GetProperty("nodes");
     }
 
     [Theory]
