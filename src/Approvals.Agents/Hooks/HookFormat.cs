@@ -4,7 +4,10 @@ using Approvals.Agents.ToolCalls;
 
 namespace Approvals.Agents.Hooks;
 
-/// <summary>How one agent asks before it runs a tool, and how it reads the answer. Each format is that of the agent's own documentation; docs/reference/agent-rules.md names the pages.</summary>
+/// <summary>
+/// How one agent asks before it runs a tool, and how it reads the answer. Each format is that of the agent's own documentation;
+/// docs/reference/agent-rules.md names the pages.
+/// </summary>
 public abstract class HookFormat
 {
     protected const string PreToolUse = "PreToolUse";

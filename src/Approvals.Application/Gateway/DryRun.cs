@@ -28,7 +28,9 @@ public sealed class DryRun(IJournal journal, TimeProvider time)
         return decided.After!;
     }
 
-    /// <summary>Creates the approval, and lets every stage time out. It reads the evidence, but assumes that the voter was silent.</summary>
+    /// <summary>
+    /// Creates the approval, and lets every stage time out. It reads the evidence, but assumes that the voter was silent.
+    /// </summary>
     /// <param name="request">A request that treats silence as consent.</param>
     /// <returns>The state that would follow.</returns>
     /// <exception cref="JournalUnavailableException">The database did not answer.</exception>

@@ -4,7 +4,9 @@ using Approvals.Common.Terraform;
 
 namespace Approvals.Cli.Terraform;
 
-/// <summary>One resource change of a reduced plan, in the published JSON format plus the members that docs/reference/command-line.md lists.</summary>
+/// <summary>
+/// One resource change of a reduced plan, in the published JSON format plus the members that docs/reference/command-line.md lists.
+/// </summary>
 internal sealed class ReducedResource
 {
     private const string OmittedKey = PlanFormat.OmittedAttributes;

@@ -17,13 +17,15 @@ internal sealed class PostgresSchema(PostgresDatabase database, DatabaseOptions 
     public async Task<SchemaDifference> CompareAsync(CancellationToken cancellationToken)
     {
         await ServerSettings.CheckAsync(database, options.DurableStorage, cancellationToken);
-        return await database.Unlimited.ReadAsync(connection => Migration.CompareAsync(connection, database.Dialect, cancellationToken), cancellationToken);
+        return await database.Unlimited.ReadAsync(
+            connection => Migration.CompareAsync(connection, database.Dialect, cancellationToken), cancellationToken);
     }
 
     public Task<IReadOnlyList<string>> RevertAsync(int version, bool allowDataLoss, CancellationToken cancellationToken) =>
         Migration.RevertAsync(this, database, version, allowDataLoss, cancellationToken);
 
-    public Task<IReadOnlyList<string>> OutdatedIndexesAsync(CancellationToken cancellationToken) => TextOrder.OutdatedIndexesAsync(database, cancellationToken);
+    public Task<IReadOnlyList<string>> OutdatedIndexesAsync(CancellationToken cancellationToken) =>
+        TextOrder.OutdatedIndexesAsync(database, cancellationToken);
 
     private async Task<SchemaDifference> UpgradeAsync(
         bool acceptsRetired, Action<long, string>? progress, CancellationToken cancellationToken)

@@ -3,7 +3,9 @@ using Approvals.Agents.Hooks;
 
 namespace Approvals.Agents.Tests.Hooks;
 
-/// <summary>What each agent sends and reads, in the form of the examples in its documentation (docs/reference/agent-rules.md names the pages).</summary>
+/// <summary>
+/// What each agent sends and reads, in the form of the examples in its documentation (docs/reference/agent-rules.md names the pages).
+/// </summary>
 public sealed class HookFormatTests
 {
     private const string ClaudePreToolUse = """

@@ -20,7 +20,10 @@ internal sealed class LatenessReport(IEnumerable<JudgedTimer> timers, DeadlineBo
         yield return $"  approving timeouts against the strictest bound: {LatenessOf(strict[true])}";
         yield return $"  other deadlines against the strictest bound: {LatenessOf(strict[false])}";
         foreach (var timer in byBound[bounds.LateWhileSettled].OrderByDescending(timer => timer.Lateness).Take(ListedDeadlines))
-            yield return $"  {timer.Lateness.TotalMilliseconds:0} ms late: {timer.Event.Type} of {timer.Approval}, due {timer.Due:HH:mm:ss.fff}";
+        {
+            yield return $"  {timer.Lateness.TotalMilliseconds:0} ms late: {timer.Event.Type} of {timer.Approval}, "
+                + $"due {timer.Due:HH:mm:ss.fff}";
+        }
     }
 
     /// <summary>Reports a run that judged too few deadlines against the strict bound, because such a run proves nothing about that bound.</summary>

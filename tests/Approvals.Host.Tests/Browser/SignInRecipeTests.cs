@@ -5,7 +5,8 @@ using Approvals.Host.Tests.Deploy;
 namespace Approvals.Host.Tests.Browser;
 
 /// <summary>
-/// The recipes of docs/operate/sso.md as they stand there, at a provider that sends the claims of the real ones. Only the address and the client are those of the test.
+/// The recipes of docs/operate/sso.md as they stand there, at a provider that sends the claims of the real ones. Only the address and the
+/// client are those of the test.
 /// </summary>
 [Trait("Tier", "System")]
 public sealed class SignInRecipeTests(SignInRecipeTests.SharedProvider shared) : IClassFixture<SignInRecipeTests.SharedProvider>
@@ -149,7 +150,8 @@ public sealed class SignInRecipeTests(SignInRecipeTests.SharedProvider shared) :
 
     private static (string Key, string Value)[] RecipeOf(string provider)
     {
-        var settings = new MarkdownPage("docs/operate/sso.md").Blocks("ini", provider).First().Split('\n', StringSplitOptions.RemoveEmptyEntries)
+        var settings = new MarkdownPage("docs/operate/sso.md").Blocks("ini", provider).First()
+            .Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Select(line => line.Split('=', 2)).Select(parts => (Key: parts[0].Replace("__", ":", StringComparison.Ordinal), Value: parts[1])).ToList();
         OfTheTest.ShouldBeSubsetOf(settings.Select(setting => setting.Key));
         return [.. settings.Where(setting => !OfTheTest.Contains(setting.Key)), ("Auth:ApiKeys:0:Key", Key), ("Auth:ApiKeys:0:Name", "ci"), ("Auth:ApiKeys:0:Roles:0", "requester")];

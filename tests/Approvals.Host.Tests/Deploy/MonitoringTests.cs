@@ -7,7 +7,9 @@ public sealed class MonitoringTests
     /// <summary>Series that do not come from the service: of Prometheus itself, and of the blackbox exporter.</summary>
     private static readonly string[] OfOthers = ["up", "probe_ssl_earliest_cert_expiry", "probe_success"];
 
-    /// <summary>The names are those in the metrics reference. <see cref="MetricsTests"/> compares these with what the service exports.</summary>
+    /// <summary>
+    /// The names are those in the metrics reference. <see cref="MetricsTests"/> compares these with what the service exports.
+    /// </summary>
     [Fact]
     public void Every_metric_of_the_alerts_and_the_dashboard_exists() =>
         Monitoring.Metrics.Except(OfOthers, StringComparer.Ordinal).Except(DocumentedMetric.Read().SelectMany(metric => metric.Series), StringComparer.Ordinal).ShouldBeEmpty();

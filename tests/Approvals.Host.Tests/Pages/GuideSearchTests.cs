@@ -40,7 +40,8 @@ public sealed class GuideSearchTests
     [InlineData("changelog")]
     [InlineData("adr-0001-upgrades")]
     public void History_ranks_below_the_manual(string name) =>
-        Find("upgrade", Page(name, "Upgrade first.", heading: "Upgrade"), Page("guide", "Upgrade one node at a time.")).ShouldBe(["guide", name]);
+        Find("upgrade", Page(name, "Upgrade first.", heading: "Upgrade"), Page("guide", "Upgrade one node at a time."))
+            .ShouldBe(["guide", name]);
 
     [Fact]
     public void Changelog_ranks_below_the_pages_for_contributors() =>

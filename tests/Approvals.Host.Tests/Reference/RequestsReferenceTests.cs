@@ -11,8 +11,8 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Reference;
 
 /// <summary>
-/// Generates the tables in <c>docs/reference/requests.md</c> and <c>docs/reference/policy-fields.md</c> from the types that a request and a policy
-/// are read into. A field or operator without a description fails.
+/// Generates the tables in <c>docs/reference/requests.md</c> and <c>docs/reference/policy-fields.md</c> from the types that a request and a
+/// policy are read into. A field or operator without a description fails.
 /// </summary>
 [Trait("Tier", "Lint")]
 public sealed class RequestsReferenceTests
@@ -54,7 +54,8 @@ public sealed class RequestsReferenceTests
     [Fact]
     public void Policy_page_is_up_to_date()
     {
-        var fields = FieldsOf<PolicyDocument>().Where(entry => !entry.Text.Contains("ignored in a request body", StringComparison.OrdinalIgnoreCase))
+        var fields = FieldsOf<PolicyDocument>()
+            .Where(entry => !entry.Text.Contains("ignored in a request body", StringComparison.OrdinalIgnoreCase))
             .ToLookup(entry => entry.Property.DeclaringType == typeof(RequestTerms));
         ReferencePage.Verify(
             "reference/policy-fields.md",

@@ -1,6 +1,8 @@
 namespace Approvals.Host.Tests.Browser.Support;
 
-/// <summary>The claims that providers send about one person, as their own documentation shows them, when they are set up as in docs/operate/sso.md.</summary>
+/// <summary>
+/// The claims that providers send about one person, as their own documentation shows them, when they are set up as in docs/operate/sso.md.
+/// </summary>
 internal static class ProviderShapes
 {
     private const string Ann = "ann@example.com";

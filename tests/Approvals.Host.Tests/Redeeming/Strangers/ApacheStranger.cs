@@ -25,7 +25,8 @@ internal sealed class ApacheStranger : IStranger
     {
         File.Exists(Program).ShouldBeTrue("install apache2 and libapache2-mod-auth-openidc first; ./test --system does");
         var apache = new ApacheStranger();
-        await apache.LaunchAsync(new MarkdownPage("docs/integrate/redeem.md").Blocks("apache").Single().Replace("https://approvals.example.com", issuer, StringComparison.Ordinal));
+        await apache.LaunchAsync(new MarkdownPage("docs/integrate/redeem.md").Blocks("apache").Single()
+            .Replace("https://approvals.example.com", issuer, StringComparison.Ordinal));
         return apache;
     }
 
