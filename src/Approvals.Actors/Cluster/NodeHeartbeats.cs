@@ -134,6 +134,9 @@ internal sealed class NodeHeartbeats(
         using var limit = new CancellationTokenSource(LastHeartbeatLimit, time);
         try
         {
+            // The first heartbeat may still be on its way. If it created the row afterward, this node would seem to be running.
+            if (!isRegistered)
+                await directory.RegisterAsync(HeartbeatOf(NodeState.Gone), address, limit.Token).WaitAsync(limit.Token);
             await directory.HeartbeatAsync(HeartbeatOf(NodeState.Gone), null, Never, limit.Token).WaitAsync(limit.Token);
         }
         catch (Exception fault)

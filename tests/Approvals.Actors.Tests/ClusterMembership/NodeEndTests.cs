@@ -39,6 +39,30 @@ public sealed class NodeEndTests : ClusterTest
     }
 
     [Fact]
+    public async Task Node_that_stops_during_its_first_heartbeat_is_recorded_as_gone()
+    {
+        const string Lock = "SELECT pg_advisory_xact_lock(1)";
+        const string IsWaiting = "SELECT EXISTS (SELECT FROM pg_locks WHERE locktype = 'advisory' AND objid = 1 AND NOT granted)";
+        await WaitForOneClusterAsync(await StartAsync("a"));
+        await Database.ExecuteAsync("""
+            CREATE FUNCTION wait_for_test() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_advisory_xact_lock(1); RETURN NEW; END';
+            CREATE TRIGGER wait_for_test BEFORE INSERT ON cluster_nodes FOR EACH ROW WHEN (NEW.state = 'joining')
+              EXECUTE FUNCTION wait_for_test()
+            """);
+
+        await using (await Database.HoldAsync(Lock))
+        {
+            var node = await StartAsync("b");
+            await Eventually.Async(() => Database.ReadAsync<bool>(IsWaiting), Patience.Deadline);
+            await node.StopAsync();
+        }
+
+        // The first heartbeat is ahead in the queue for the lock, so it has ended after this.
+        await Database.ExecuteAsync(Lock);
+        (await Database.ReadAsync<string>("SELECT state FROM cluster_nodes WHERE id = 'b'")).ShouldBe("gone");
+    }
+
+    [Fact]
     public async Task Node_that_never_becomes_a_full_member_ends_itself()
     {
         var nodes = await StartAtOnceAsync("a", "b");
