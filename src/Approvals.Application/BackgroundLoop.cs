@@ -7,7 +7,8 @@ namespace Approvals.Application;
 /// <summary>
 /// Keeps background work running. After a failure the work starts again, after a longer pause each time, until it has run well for a while.
 /// </summary>
-public sealed class BackgroundLoop(TimeProvider time, ILogger<BackgroundLoop> log)
+/// <param name="schema">No work starts until it opens; null if the database needs no preparation.</param>
+public sealed class BackgroundLoop(TimeProvider time, ILogger<BackgroundLoop> log, SchemaGate? schema = null)
 {
     private static readonly TimeSpan First = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(5);
@@ -22,6 +23,8 @@ public sealed class BackgroundLoop(TimeProvider time, ILogger<BackgroundLoop> lo
     /// <summary>The same for work that must resume soon after an outage.</summary>
     public async Task RunAsync(string name, Func<CancellationToken, Task> work, TimeSpan longestPause, CancellationToken cancellationToken)
     {
+        if (schema is not null)
+            await schema.WhenOpen.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         while (!cancellationToken.IsCancellationRequested)
         {
             var started = time.GetTimestamp();

@@ -85,6 +85,7 @@ try
     app.UseRequestBodies();
     app.UseHeadRequests();
     app.UseCrossOrigin();
+    app.UseSchemaGate();
     app.UseSignInLimit(settings.RateLimits);
     app.UseCallers();
     app.UseRateLimits(settings.RateLimits);

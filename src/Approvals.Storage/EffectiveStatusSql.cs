@@ -8,39 +8,26 @@ namespace Approvals.Storage;
 /// </summary>
 internal static class EffectiveStatusSql
 {
-    /// <summary>The condition of the index <c>approval_requests_expiring</c>, which has every approval with a time limit.</summary>
-    public const string CanExpire = """
-        r.status = 'approved' AND (r.request LIKE '%"validForMs":%' OR r.request LIKE '%"windowEnd":%')
-        """;
+    /// <summary>The condition of the index <c>approval_requests_time_limit</c>, which has every approval with a time limit.</summary>
+    public const string CanExpire = "r.status = 'approved' AND (r.valid_for_ms IS NOT NULL OR r.window_end IS NOT NULL)";
 
     private const string RevocationIds = "SELECT approval_id FROM approval_audit_log WHERE type = 'revoked'";
+
+    private const string IsRevoked = $"(r.id IN ({RevocationIds}) OR {SupersededSql.IsSuperseded})";
 
     /// <summary>Ends with <see cref="SupersededSql.Ids"/>. An ID can occur twice.</summary>
     public static string RevokedIds(SqlDialect dialect) => $"{RevocationIds} UNION ALL {SupersededSql.Ids(dialect)}";
 
     public static string Is(EffectiveStatus status, SqlDialect dialect) => status switch
     {
-        EffectiveStatus.Revoked => IsRevoked(dialect),
-        EffectiveStatus.Expired => $"r.status = 'approved' AND {HasExpired(dialect)} AND NOT {IsRevoked(dialect)}",
-        EffectiveStatus.Approved => $"r.status = 'approved' AND NOT {HasExpired(dialect)} AND NOT {IsRevoked(dialect)}",
+        EffectiveStatus.Revoked => IsRevoked,
+        EffectiveStatus.Expired => $"r.status = 'approved' AND {HasExpired(dialect)} AND NOT {IsRevoked}",
+        EffectiveStatus.Approved => $"r.status = 'approved' AND NOT {HasExpired(dialect)} AND NOT {IsRevoked}",
         _ => $"r.status = '{EnumNames.Of(status)}'",
     };
 
-    private static string IsRevoked(SqlDialect dialect) => $"(r.id IN ({RevocationIds}) OR {SupersededSql.IsSuperseded(dialect)})";
-
-    /// <summary>LIKE spares the database from parsing the requests that cannot expire.</summary>
-    private static string HasExpired(SqlDialect dialect)
-    {
-        var expiresAt = dialect.Either(
-            @"r.decided_at + (replace(r.request, '\u0000', '\ufffd')::json ->> 'validForMs')::bigint * interval '1 millisecond'",
-            "r.decided_at + json_extract(r.request, '$.validForMs')");
-        var windowEnd = dialect.Either(
-            @"(replace(r.request, '\u0000', '\ufffd')::json ->> 'windowEnd')::timestamptz",
-            "round(unixepoch(json_extract(r.request, '$.windowEnd'), 'subsec') * 1000)");
-        return $"""
-            (r.request LIKE '%"validForMs":%' AND coalesce({expiresAt} <= clock_timestamp(), false)
-              OR r.request LIKE '%"windowEnd":%' AND coalesce({windowEnd} <= clock_timestamp(), false)
-              OR {RestoreSql.AfterApproval} IS NOT NULL)
-            """;
-    }
+    private static string HasExpired(SqlDialect dialect) => $"""
+        (coalesce(r.decided_at + r.valid_for_ms{dialect.Either(" * interval '1 millisecond'", "")} <= clock_timestamp(), false)
+          OR coalesce(r.window_end <= clock_timestamp(), false) OR {RestoreSql.AfterApproval} IS NOT NULL)
+        """;
 }

@@ -23,13 +23,12 @@ internal static class EntryColumns
         .With("created_at", TimestampTz, (pending, _) => pending.Entry.After.CreatedAt.UtcDateTime)
         .With("workflow_id", Text, (pending, _) => pending.Entry.After.Request.WorkflowId)
         .With("tags", Jsonb, (pending, _) => pending.State!.Tags)
-        .With("title", Text, (pending, _) => pending.Entry.After.Request.Title)
-        .With("request", Text, (pending, _) => pending.State!.Request);
+        .Content();
 
-    /// <summary>The columns of a state row that are computed from the request, and written whenever it is.</summary>
-    public static IRowColumns<PendingEntry> Place(this IRowColumns<PendingEntry> entries) => entries
-        .With("group_key", Text, (pending, _) => pending.State!.Place?.Key)
-        .With("order_at", TimestampTz, (pending, _) => pending.State!.Place?.OrderAt.UtcDateTime);
+    /// <summary>The columns of a state row that an erasure or a pseudonym rewrites in its commit.</summary>
+    public static IRowColumns<PendingEntry> Content(this IRowColumns<PendingEntry> entries) => RequestColumns.AddTo(entries
+        .With("title", Text, (pending, _) => pending.Entry.After.Request.Title)
+        .With("request", Text, (pending, _) => pending.State!.Request));
 
     /// <summary>The columns of a state row that events change.</summary>
     public static IRowColumns<PendingEntry> State(this IRowColumns<PendingEntry> entries) => entries

@@ -3,7 +3,6 @@ using Approvals.Application.Journal;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Search;
-using Approvals.Storage.Starting;
 
 namespace Approvals.Storage;
 
@@ -25,7 +24,7 @@ internal sealed record StateRow
     public required string? Request { get; init; }
 
     /// <summary>Written only together with <see cref="Request"/>.</summary>
-    public required GroupPlace? Place { get; init; }
+    public required RequestColumns? Columns { get; init; }
 
     public required string? Tags { get; init; }
 
@@ -55,7 +54,7 @@ internal sealed record StateRow
             Comments = erases || entry.Rows.Any(row => row.Type == CommentedType) ? JsonSerializer.Serialize(after.Comments, DomainJson.Compact.IReadOnlyListComment) : null,
             Remarks = isLarge ? JsonSerializer.Serialize(Approvals.Domain.Remarks.Of(after), DomainJson.Compact.Remarks) : null,
             Request = writesRequest ? Stored(JsonSerializer.Serialize(after.Request, DomainJson.Compact.ApprovalRequest)) : null,
-            Place = writesRequest ? GroupPlace.Of(after) : null,
+            Columns = writesRequest ? new RequestColumns(after) : null,
             Tags = entry.IsCreate && after.Request.Tags.Count > 0 ? JsonSerializer.Serialize(after.Request.Tags) : null,
             Deadline = (after as Approval.Pending)?.Deadline,
             DecidedAt = decision?.At,

@@ -1,6 +1,7 @@
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Remote;
+using Approvals.Application;
 using Approvals.Application.Cluster;
 using Microsoft.Extensions.Logging;
 using AkkaCluster = Akka.Cluster.Cluster;
@@ -30,6 +31,7 @@ internal sealed class ClusterDiscovery : ReceiveActor, IWithTimers
     private readonly NodeLifecycle lifecycle;
     private readonly INodeExit exit;
     private readonly TimeProvider time;
+    private readonly SchemaGate? schema;
     private readonly AkkaCluster cluster = AkkaCluster.Get(Context.System);
     private readonly CoordinatedShutdown shutdown = CoordinatedShutdown.Get(Context.System);
     private readonly TimeSpan upLimit;
@@ -46,13 +48,14 @@ internal sealed class ClusterDiscovery : ReceiveActor, IWithTimers
 
     public ClusterDiscovery(
         Node thisNode, IClusterDirectory directory, ClusterMembers members, NodeLifecycle lifecycle, CurrentLoad load, INodeExit exit,
-        TimeProvider time, ILogger<ClusterDiscovery> log)
+        TimeProvider time, ILogger<ClusterDiscovery> log, SchemaGate? schema = null)
     {
         this.thisNode = thisNode;
         this.members = members;
         this.lifecycle = lifecycle;
         this.exit = exit;
         this.time = time;
+        this.schema = schema;
         var pause = Context.System.Settings.Config.GetTimeSpan("akka.cluster.failure-detector.acceptable-heartbeat-pause");
         upLimit = thisNode.UpLimit + pause;
         var self = Self;
@@ -89,6 +92,7 @@ internal sealed class ClusterDiscovery : ReceiveActor, IWithTimers
     /// <summary>No cluster has admitted this node yet.</summary>
     private void Joining()
     {
+        Receive<Tick>(_ => schema is { IsOpen: false }, _ => heartbeats.SkipTick());
         Receive<NodeHeartbeats.Answered>(OnAnswerWhileJoining);
         Receive<ClusterJoining.TimedOut>(_ =>
         {

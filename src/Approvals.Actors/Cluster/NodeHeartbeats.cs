@@ -71,6 +71,9 @@ internal sealed class NodeHeartbeats(
         Send();
     }
 
+    /// <summary>Sends nothing. This time does not count as answering, because the database may be unavailable to all members.</summary>
+    public void SkipTick() => answersSince = time.GetTimestamp();
+
     /// <summary>Sends a heartbeat immediately, or after the answer to the running query.</summary>
     public void Send()
     {

@@ -3,8 +3,8 @@ namespace Approvals.Application.Cluster;
 /// <summary>The features that the previous release would misread. No earlier release can run on this version's schema.</summary>
 public enum NewFeature
 {
-    /// <summary>The columns for a request's group, which older versions leave empty. They never exclude those versions.</summary>
-    GroupPlaces,
+    /// <summary>Queries on columns. Older versions query the JSON, and need its indexes for speed. This never excludes them.</summary>
+    RequestColumns,
 
     /// <summary>Releasing a run through its own request, which older versions would accept without any effect.</summary>
     OwnRelease,

@@ -4,7 +4,8 @@ namespace Approvals.Application.Journal;
 public interface ISchema
 {
     /// <summary>
-    /// Applies missing migrations under a lock. Throws an exception with one clear line for unsafe settings, a changed migration,
+    /// Applies missing migrations under a lock, and fills new columns.
+    /// Throws an exception with one clear line for unsafe settings, a changed migration,
     /// a newer schema with which this version cannot work, a retired database, or a running node from before the previous release.
     /// </summary>
     /// <param name="progress">Called often while all approvals are written anew, with a number and what it counts.</param>

@@ -6,19 +6,20 @@ namespace Approvals.Application.Lifecycle;
 /// <summary>
 /// Says whether this node should get requests: the schema is prepared, the node is warm, the database answers, and the node is not leaving.
 /// </summary>
-public sealed class Readiness(IApprovalReader reader, DrainState drain, TimeLimits? timeLimits = null, IDatabaseProbe? probe = null)
+public sealed class Readiness(
+    IApprovalReader reader, DrainState drain, TimeLimits? timeLimits = null, IDatabaseProbe? probe = null, SchemaGate? gate = null)
 {
     /// <summary>Short, so that a probe gets the answer "not ready" before its own timeout.</summary>
     private static readonly TimeSpan PingTimeout = TimeSpan.FromSeconds(2);
 
-    private readonly TaskCompletionSource schemaPrepared = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly SchemaGate schema = gate ?? new();
     private readonly TaskCompletionSource warm = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    public bool SchemaPrepared => schemaPrepared.Task.IsCompleted;
+    public bool SchemaPrepared => schema.IsOpen;
 
-    public Task WhenSchemaPrepared => schemaPrepared.Task;
+    public Task WhenSchemaPrepared => schema.WhenOpen;
 
-    public void MarkSchemaPrepared() => schemaPrepared.TrySetResult();
+    public void MarkSchemaPrepared() => schema.Open();
 
     public Task WhenWarm => warm.Task;
 

@@ -26,6 +26,7 @@ public static class OperationsSetup
         builder.Services.AddTelemetry(settings);
         builder.Services.AddSingleton<DrainState>();
         builder.Services.AddHealthChecks();
+        builder.Services.AddSingleton<SchemaGate>();
         builder.Services.AddSingleton<Readiness>();
         builder.Services.AddSingleton(new AccessSettings(builder.Configuration));
         builder.Services.AddSingleton(LoggedSettings.Read(builder.Configuration, settings.Auth));

@@ -78,6 +78,12 @@ public static class Problems
 
     public static Problem Overloaded { get; } = new(ErrorKind.Unavailable, "The server is overloaded. No changes were made. Try again later.") { RetryAfter = 1 };
 
+    public static Problem NotPrepared { get; } = new(
+        ErrorKind.Unavailable, "The database is not responding or is being upgraded. No changes were made. Try again later.")
+    {
+        RetryAfter = 2,
+    };
+
     public static Problem CannotWrite { get; } = new(
         ErrorKind.Unavailable,
         "The database cannot write, because its disk is full or it is read-only. Retry the same request after an operator has fixed it.")

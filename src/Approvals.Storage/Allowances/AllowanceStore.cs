@@ -1,5 +1,4 @@
 using System.Data.Common;
-using System.Globalization;
 using Approvals.Application.Allowances;
 using Approvals.Domain;
 using Approvals.Domain.Allowances;
@@ -71,16 +70,20 @@ internal sealed class AllowanceStore(SqlDatabase database) : IAllowances
         """,
         new { }, cancellationToken);
 
-    public Task<IReadOnlyList<Approval.Decided>> OutdatedAsync(string policy, int version, CancellationToken cancellationToken) => ReadAsync(
-        $"""
-        SELECT {Columns} FROM approval_allowances a JOIN approval_requests r ON r.id = a.approval_id
-        WHERE a.until > clock_timestamp() AND {PolicyOf("name")} = @policy AND {PolicyOf("version")} <> @version
-        ORDER BY a.approval_id LIMIT {MostAtOnce}
-        """,
-        new { policy, version = version.ToString(CultureInfo.InvariantCulture) }, cancellationToken);
-
-    private string PolicyOf(string member) => database.Dialect.Either(
-        $@"replace(r.request, '\u0000', '\ufffd')::json -> 'policy' ->> '{member}'", $"CAST(json_extract(r.request, '$.policy.{member}') AS text)");
+    public async Task<IReadOnlyList<Approval.Decided>> OutdatedAsync(string policy, int version, CancellationToken cancellationToken)
+    {
+        const string Sql = $"""
+            SELECT {Columns} FROM approval_allowances a JOIN approval_requests r ON r.id = a.approval_id
+            WHERE a.until > clock_timestamp() AND r.policy_name = @policy ORDER BY a.approval_id
+            """;
+        return await database.Requests.ReadAsync(
+            async connection => await connection.StreamAsync(Sql, new { policy }, StateOf, cancellationToken)
+                .OfType<Approval.Decided>()
+                .Where(approval => approval.Allowance is not null && approval.Request.Policy?.Version != version)
+                .Take(MostAtOnce)
+                .ToListAsync(cancellationToken),
+            cancellationToken);
+    }
 
     private async Task<IReadOnlyList<Approval.Decided>> ReadAsync(string sql, object values, CancellationToken cancellationToken) =>
         [.. (await database.Requests.QueryAsync(sql, values, StateOf, cancellationToken))

@@ -18,7 +18,7 @@ public static class DatabaseCopy
 {
     /// <summary>Tables whose rows are made anew, because the databases keep them in different forms.</summary>
     private static readonly string[] Derived =
-        ["schema_migrations", "access_versions", "approval_search", "approval_search_version", "search_rebuild"];
+        ["schema_migrations", "access_versions", "approval_search", "approval_search_version", "search_rebuild", "column_fill"];
 
     /// <param name="source">The storage services of the database to copy.</param>
     /// <param name="target">The storage services of an empty database of the other kind.</param>

@@ -13,7 +13,6 @@ internal sealed class OlderVersions(SqlDatabase database, ILogger<OlderVersions>
     /// <summary>For each feature, the last migration of the first version that knows it.</summary>
     private static readonly Dictionary<NewFeature, int> Since = new()
     {
-        [NewFeature.GroupPlaces] = 57,
         [NewFeature.OwnRelease] = 57,
         [NewFeature.Attempts] = 57,
         [NewFeature.FinalReplacements] = 57,
@@ -21,6 +20,7 @@ internal sealed class OlderVersions(SqlDatabase database, ILogger<OlderVersions>
         [NewFeature.CallArguments] = 57,
         [NewFeature.CommenterRights] = 57,
         [NewFeature.FreezeSchedules] = 58,
+        [NewFeature.RequestColumns] = 59,
     };
 
     public async Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)

@@ -17,11 +17,9 @@ internal sealed class PostgresBatchStatements
 
     private readonly BatchStatement append = new("Journal.append", statement =>
     {
-        VersionCheck(statement).State().Remarks().Place()
+        VersionCheck(statement).State().Remarks()
             .With("group_id", Uuid, (pending, _) => pending.Group)
-            .With("policy_changes", Bigint, (pending, _) => pending.Group is null ? null : pending.Entry.PolicyChanges)
-            .With("erased_title", Text, (pending, _) => pending.State!.Request is null ? null : pending.Entry.After.Request.Title)
-            .With("erased_request", Text, (pending, _) => pending.State!.Request);
+            .With("policy_changes", Bigint, (pending, _) => pending.Group is null ? null : pending.Entry.PolicyChanges);
         statement.Rows("journal_", pending => pending.Entry.Rows).Journal();
         statement.Rows<RunStart>("start_", pending => pending.Entry.Start is { } start ? [start] : [])
             .With("run", Text, (_, start) => start.Run)
@@ -30,6 +28,7 @@ internal sealed class PostgresBatchStatements
             .With("key", Text, (_, group) => group.Key)
             .With("revision", Bigint, (_, group) => group.Revision)
             .With("newest_at", TimestampTz, (_, group) => group.Newest?.OrderTime.UtcDateTime)
+            .With("newest_id", Uuid, (_, group) => group.Newest?.Id)
             .With("is_held", NpgsqlTypes.NpgsqlDbType.Boolean, (_, group) => group.IsHeld)
             .With("state", Text, (_, group) => StartGroups.StateOf(group));
         // All inbox rows of a decided approval change in the same way, so they are not listed one by one.
@@ -52,9 +51,14 @@ internal sealed class PostgresBatchStatements
         statement.Rows<int>("disallow_", pending => pending.Entry.Allowances is { Count: 0 } ? [0] : []);
     }, judges: false);
 
+    private readonly BatchStatement rewrite = new(
+        "Journal.rewrite",
+        statement => statement.Columns().Content().With("head_hash", Text, (pending, _) => pending.Entry.After.HeadHash),
+        judges: false);
+
     private readonly BatchStatement create = new("Journal.create", statement =>
     {
-        statement.Columns().State().Request().Place()
+        statement.Columns().State().Request()
             .With("not_before", TimestampTz, (pending, _) => pending.Entry.NotBefore?.UtcDateTime)
             .With("not_after", TimestampTz, (pending, _) => pending.Entry.NotAfter?.UtcDateTime)
             .With("policy_changes", Bigint, (pending, _) => pending.Entry.PolicyChanges)
@@ -82,7 +86,7 @@ internal sealed class PostgresBatchStatements
     private readonly BatchStatement standby = new("Postgres.standby", _ => { }, judges: false);
 
     /// <summary>In the order in which they run. Checks run first, because they need the state before the batch.</summary>
-    public IReadOnlyList<BatchStatement> All => [check, lockGroups, append, amend, create, standby, ready];
+    public IReadOnlyList<BatchStatement> All => [check, lockGroups, append, amend, rewrite, create, standby, ready];
 
     /// <summary>Distributes a batch in the one order in which every node locks: appends by id, then creates by key. So two nodes never cause a deadlock.</summary>
     public void Fill(IReadOnlyList<PendingEntry> batch)
@@ -93,6 +97,7 @@ internal sealed class PostgresBatchStatements
         lockGroups.Fill(appends.Where(pending => pending.Entry.Group is not null));
         append.Fill(appends);
         amend.Fill(appends.Where(IsAmended));
+        rewrite.Fill(appends.Where(pending => pending.State!.Request is not null));
         create.Fill(batch.Where(pending => pending.Entry is { IsCheck: false, IsCreate: true })
             .OrderBy(pending => pending.Entry.CreateKey is null ? "" : pending.Entry.After.Request.Requester.Text, StringComparer.Ordinal)
             .ThenBy(pending => pending.Entry.CreateKey?.Text, StringComparer.Ordinal)

@@ -15,13 +15,17 @@ namespace Approvals.Storage.Journal;
 internal sealed class SqliteBatchWriter(SqliteDatabase database, TimeProvider time) : IBatchWriter
 {
     private static readonly (EntryTable Table, string Sql) Created = Insert(
-        EntryTable.Of<PendingEntry>("approval_requests", pending => [pending], entries => entries.Request().Place().State()
+        EntryTable.Of<PendingEntry>("approval_requests", pending => [pending], entries => entries.Request().State()
             .With("idempotency_key", Text, (pending, _) => pending.Entry.CreateKey?.Text)
             .With("idempotency_body_hash", Text, (pending, _) => pending.Entry.CreateKey?.BodyHash)),
         "ON CONFLICT DO NOTHING");
 
     private static readonly (EntryTable Table, string Sql) Changed = Update(
         EntryTable.Of<PendingEntry>("approval_requests", pending => [pending], entries => entries.State().Remarks()));
+
+    private static readonly (EntryTable Table, string Sql) Rewritten = Update(
+        EntryTable.Of<PendingEntry>("approval_requests", pending => [pending], entries => entries.Content()),
+        "rewrites = coalesce(rewrites, 0) + 1");
 
     private static readonly (EntryTable Table, string Sql) Ready = Insert(EntryTable.Ready);
 
@@ -57,10 +61,10 @@ internal sealed class SqliteBatchWriter(SqliteDatabase database, TimeProvider ti
     private static (EntryTable Table, string Sql) Insert(EntryTable table, string onConflict = "") => (
         table, $"INSERT INTO {table.Name} ({string.Join(", ", table.Columns)}) VALUES ({string.Join(", ", table.Columns.Select((_, i) => $"${i + 1}"))}) {onConflict}");
 
-    private static (EntryTable Table, string Sql) Update(EntryTable table)
+    private static (EntryTable Table, string Sql) Update(EntryTable table, params string[] otherChanges)
     {
         var changes = table.Columns.Select((column, i) => column == "comments" ? $"comments = coalesce(${i + 1}, comments)" : $"{column} = ${i + 1}");
-        return (table, $"UPDATE {table.Name} SET {string.Join(", ", changes.Skip(1))} WHERE id = $1");
+        return (table, $"UPDATE {table.Name} SET {string.Join(", ", changes.Skip(1).Concat(otherChanges))} WHERE id = $1");
     }
 
     /// <summary>True if an allowance covers a request that would ask people, or no longer covers one that would ask nobody. <c>create.sql</c> says the same for PostgreSQL.</summary>
@@ -120,8 +124,11 @@ internal sealed class SqliteBatchWriter(SqliteDatabase database, TimeProvider ti
         (long)(session.Scalar("SELECT revision FROM start_groups WHERE key = $1", group.Key) ?? 0L) != group.Revision;
 
     private static void WriteGroup(SqliteSession session, StartGroup group) => session.Execute(
-        "INSERT OR REPLACE INTO start_groups (key, revision, newest_at, is_held, state) VALUES ($1, $2, $3, $4, $5)",
-        group.Key, group.Revision + 1, group.Newest?.OrderTime, group.IsHeld, StartGroups.StateOf(group));
+        """
+        INSERT OR REPLACE INTO start_groups (key, revision, filled_revision, newest_at, newest_id, is_held, state)
+        VALUES ($1, $2, $2, $3, $4, $5, $6)
+        """,
+        group.Key, group.Revision + 1, group.Newest?.OrderTime, group.Newest?.Id, group.IsHeld, StartGroups.StateOf(group));
 
     /// <returns>Whether the entry was accepted; null if the request has to be judged again.</returns>
     private static bool? Take(SqliteSession session, PendingEntry pending, DateTimeOffset now)
@@ -150,12 +157,7 @@ internal sealed class SqliteBatchWriter(SqliteDatabase database, TimeProvider ti
             session.Execute("DELETE FROM approval_search WHERE approval_id = $1", id);
         // Only an erasure or a pseudonym changes the request.
         if (!entry.IsCreate && state.Request is not null)
-        {
-            session.Execute(
-                "UPDATE approval_requests SET title = $2, request = $3, group_key = $4, order_at = $5 WHERE id = $1",
-                id, entry.After.Request.Title, state.Request, state.Place?.Key, state.Place?.OrderAt);
-        }
-
+            Write(session, Rewritten, pending);
         if (entry.Closes)
             session.Execute("UPDATE approval_assignees SET open = 0, deadline = NULL, decided_at = $2 WHERE approval_id = $1", id, state.DecidedAt);
         if (entry.Timers is not null)

@@ -62,20 +62,20 @@ updated AS (
   UPDATE approval_requests r
   SET version = u.version, head_hash = u.head_hash, stage = u.stage, escalation_level = u.escalation_level, status = u.status, updated_at = u.updated_at,
     deadline = u.deadline, decided_at = u.decided_at, ready_at = u.ready_at, outcome = u.outcome, cause = u.cause, state = u.state,
-    paused_ms = u.paused_ms,
-    group_key = CASE WHEN u.erased_request IS NULL THEN r.group_key ELSE u.group_key END,
-    order_at = CASE WHEN u.erased_request IS NULL THEN r.order_at ELSE u.order_at END,
-    comments = coalesce(u.comments, r.comments), remarks = u.remarks, title = coalesce(u.erased_title, r.title), request = coalesce(u.erased_request, r.request)
+    paused_ms = u.paused_ms, comments = coalesce(u.comments, r.comments), remarks = u.remarks
   FROM unnest(
     @id, @expected, @version, @head_hash, @stage, @escalation_level, @status, @updated_at, @deadline,
-    @decided_at, @ready_at, @paused_ms, @outcome, @cause, @state, @comments, @remarks, @erased_title, @erased_request, @group_key, @order_at)
+    @decided_at, @ready_at, @paused_ms, @outcome, @cause, @state, @comments, @remarks)
     WITH ORDINALITY AS u (id, expected, version, head_hash, stage, escalation_level, status, updated_at, deadline,
-      decided_at, ready_at, paused_ms, outcome, cause, state, comments, remarks, erased_title, erased_request, group_key, order_at, n)
+      decided_at, ready_at, paused_ms, outcome, cause, state, comments, remarks, n)
   WHERE r.id = u.id AND r.version = u.expected AND ((SELECT accepted FROM verdict))[u.n]
 ),
 ordered AS (
-  UPDATE start_groups g SET revision = g.revision + 1, newest_at = o.newest_at, is_held = o.is_held, state = o.state
-  FROM unnest(@order_n, @order_key, @order_newest_at, @order_is_held, @order_state) AS o (n, key, newest_at, is_held, state)
+  UPDATE start_groups g
+  SET revision = g.revision + 1, filled_revision = g.revision + 1, newest_at = o.newest_at, newest_id = o.newest_id, is_held = o.is_held,
+    state = o.state
+  FROM unnest(@order_n, @order_key, @order_newest_at, @order_newest_id, @order_is_held, @order_state)
+    AS o (n, key, newest_at, newest_id, is_held, state)
   WHERE g.key = o.key AND ((SELECT accepted FROM verdict))[o.n]
 ),
 journaled AS (

@@ -23,9 +23,7 @@ internal sealed record ConcurrentIndex(string Name, string Definition)
     /// <param name="connection">A connection that is not pooled, so that closing it releases the lock.</param>
     public async Task<bool> TryBuildAsync(DbConnection connection, CancellationToken cancellationToken)
     {
-        var locked = await connection.QueryAsync(
-            "SELECT pg_try_advisory_lock(@Lock)", new { Lock }, row => row.GetBoolean(0), cancellationToken);
-        if (!locked[0])
+        if (!await TryLockAsync(connection, cancellationToken))
             return false;
         if (await IsValidAsync(connection, cancellationToken))
             return true;
@@ -35,4 +33,18 @@ internal sealed record ConcurrentIndex(string Name, string Definition)
         await connection.ExecuteAsync($"CREATE INDEX CONCURRENTLY {Name} ON {Definition}", null, cancellationToken);
         return true;
     }
+
+    /// <summary>Drops the index if it exists. Returns false if another connection is building or dropping an index.</summary>
+    /// <param name="connection">A connection that is not pooled, so that closing it releases the lock.</param>
+    public async Task<bool> TryDropAsync(DbConnection connection, CancellationToken cancellationToken)
+    {
+        if (!await TryLockAsync(connection, cancellationToken))
+            return false;
+        await connection.ExecuteAsync($"DROP INDEX CONCURRENTLY IF EXISTS {Name}", null, cancellationToken);
+        return true;
+    }
+
+    private static async Task<bool> TryLockAsync(DbConnection connection, CancellationToken cancellationToken) =>
+        await connection.QueryAsync("SELECT pg_try_advisory_lock(@Lock)", new { Lock }, row => row.GetBoolean(0), cancellationToken)
+        is [true];
 }

@@ -1,10 +1,12 @@
 using System.Data.Common;
 using Approvals.Application.Maintenance;
+using Approvals.Storage.Reading;
 
 namespace Approvals.Storage.Maintenance;
 
 /// <summary>
-/// Builds the indexes of migration 0056 on PostgreSQL. The migration for SQLite explains them. None has a column that a vote changes.
+/// Builds the indexes of migration 0056 on PostgreSQL, except those that <see cref="IndexChanges"/> supersedes. The migration for SQLite
+/// explains them. None has a column that a vote changes.
 /// </summary>
 internal sealed class ListIndexes(SqlDatabase database) : IRebuild
 {
@@ -20,18 +22,7 @@ internal sealed class ListIndexes(SqlDatabase database) : IRebuild
         On("unapproved", $"""(status COLLATE "C", {Order}) WHERE decided_at IS NOT NULL AND status <> 'approved'"""),
         On("priority", $"(priority, {Order}) WHERE decided_at IS NOT NULL AND priority <> 1"),
         On("workflow_decided", $"(workflow_id, {Order}) WHERE decided_at IS NOT NULL AND workflow_id IS NOT NULL"),
-        On("expiring", $"({Order}) WHERE {Unqualified(EffectiveStatusSql.CanExpire)}"),
-        // Only PostgreSQL has this index. Statistics by policy need it to read each request once.
-        On("no_policy", $$"""({{Order}}) WHERE decided_at IS NOT NULL AND request NOT LIKE '%"policy":{%'"""),
-        On("short_id", $"(({RequestSql.ShortId(SqlDialect.Postgres)}))"),
-        On("context", $"""
-            (({RequestSql.ContextKey(SqlDialect.Postgres, "request")}), status COLLATE "C", decided_at DESC)
-            WHERE {Unqualified(AutomaticSql.WasAsked)}
-            """),
-        On("files", $"""
-            (({RequestSql.CommandFilesKey(SqlDialect.Postgres, "request")}), status COLLATE "C", decided_at DESC)
-            WHERE {Unqualified(AutomaticSql.WasAsked)} AND {Unqualified(RequestSql.MayHaveCommandFiles)}
-            """),
+        On("short_id", $"(({ShortIds.LastDigits(SqlDialect.Postgres)}))"),
     ];
 
     /// <summary>For a new database, in which the builds take no time.</summary>

@@ -1,5 +1,6 @@
 using System.Data.Common;
 using System.Text.Json;
+using Approvals.Common.Json;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Principals;
@@ -13,21 +14,19 @@ namespace Approvals.Storage.Maintenance;
 internal static class LostRevocations
 {
     /// <summary>Runs at every start, not only with a migration, because on PostgreSQL it must wait until its index is built.</summary>
-    public static async Task RestoreAsync(DbConnection connection, SqlDialect dialect, CancellationToken cancellationToken)
+    public static async Task RestoreAsync(DbConnection connection, CancellationToken cancellationToken)
     {
-        var stored = dialect.Either(
-            @"replace(r.state, '\u0000', '\ufffd')::json -> 'revocation'",
-            "json_extract(r.state, '$.revocation')");
-        var lost = await connection.QueryAsync(
-            $"""
+        var revoked = connection.StreamAsync(
+            """
             SELECT r.id, r.state, l.version, l.at, l.payload
             FROM approval_audit_log l JOIN approval_requests r ON r.id = l.approval_id
-            WHERE l.type = 'revoked' AND {stored} IS NULL
+            WHERE l.type = 'revoked'
             ORDER BY l.approval_id, l.version DESC
             """,
             null,
-            row => (Id: row.GetGuid(0), State: row.GetString(1), Revocation: RevocationIn(row)),
+            row => (Id: row.GetGuid(0), State: row.GetString(1), Lost: HasRevocation(row.GetString(1)) ? null : RevocationIn(row)),
             cancellationToken);
+        var lost = await revoked.Where(approval => approval.Lost is not null).ToListAsync(cancellationToken);
         foreach (var (id, state, revocation) in lost.DistinctBy(approval => approval.Id))
         {
             var snapshot = JsonSerializer.Deserialize(state, DomainJson.Compact.ApprovalSnapshot)! with { Revocation = revocation };
@@ -38,6 +37,8 @@ internal static class LostRevocations
                 cancellationToken);
         }
     }
+
+    private static bool HasRevocation(string state) => JsonElement.Parse(state).Member("revocation").HasValue();
 
     private static Revocation RevocationIn(DbDataReader row)
     {

@@ -7,7 +7,6 @@ using Approvals.Application.Journal;
 using Approvals.Domain;
 using Approvals.Storage.Audit;
 using Approvals.Storage.Journal;
-using Approvals.Storage.Starting;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Maintenance;
@@ -134,9 +133,6 @@ internal sealed class ReadModelTables(SqlDialect dialect)
 {
     /// <summary>The state, with all columns that follow from the journal.</summary>
     private static readonly EntryTable Requests = EntryTable.Of<PendingEntry>(
-        "approval_requests", pending => [pending], entries => entries.Request().Place().State().Remarks());
-
-    private static readonly EntryTable RequestsWithoutPlace = EntryTable.Of<PendingEntry>(
         "approval_requests", pending => [pending], entries => entries.Request().State().Remarks());
 
     private static readonly EntryTable[] All =
@@ -152,7 +148,7 @@ internal sealed class ReadModelTables(SqlDialect dialect)
         DbConnection connection, IReadOnlyList<PendingEntry> entries, bool isCheck, CancellationToken cancellationToken)
     {
         var (ids, found) = (entries.Select(pending => pending.Entry.Id).ToArray(), new List<(PendingEntry Entry, string Table)>());
-        foreach (var table in isCheck ? await CheckedTablesAsync(connection, ids, cancellationToken) : All)
+        foreach (var table in isCheck ? await CheckedTablesAsync(connection, cancellationToken) : All)
         {
             var rows = await connection.QueryAsync(
                 $"{QueryOf(table)} {dialect.In("@ids")}", new { ids },
@@ -206,16 +202,11 @@ internal sealed class ReadModelTables(SqlDialect dialect)
     }
 
     /// <summary>A check leaves out what a background rebuild has yet to write, because that is no fault.</summary>
-    private async Task<IReadOnlyList<EntryTable>> CheckedTablesAsync(DbConnection connection, Guid[] ids, CancellationToken token)
+    private async Task<IReadOnlyList<EntryTable>> CheckedTablesAsync(DbConnection connection, CancellationToken token)
     {
         List<EntryTable> tables = [.. All];
         if (await SearchIndexState.IsIncompleteAsync(connection, token))
             tables.Remove(EntryTable.Words);
-        var outdated = await connection.QueryAsync(
-            $"SELECT 1 FROM approval_requests WHERE id {dialect.In("@ids")} AND {GroupPlace.IsOutdated(dialect)} LIMIT 1",
-            new { ids }, _ => true, token);
-        if (outdated.Count > 0)
-            tables[tables.IndexOf(Requests)] = RequestsWithoutPlace;
         return tables;
     }
 

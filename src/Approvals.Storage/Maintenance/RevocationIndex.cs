@@ -22,7 +22,7 @@ internal sealed class RevocationIndex(SqlDatabase database) : IRebuild
                 return RebuildStep.Busy;
 
             // Startup skips this check while it would have to read the whole audit log.
-            await LostRevocations.RestoreAsync(connection, database.Dialect, cancellationToken);
+            await LostRevocations.RestoreAsync(connection, cancellationToken);
             return RebuildStep.Complete;
         },
         cancellationToken);

@@ -51,7 +51,7 @@ internal sealed record Migration(int Version, string Name, string Sql)
             {
                 await RevocationIndex.Index.CreateAsync(connection, cancellationToken);
                 await ListIndexes.CreateAsync(connection, cancellationToken);
-                await GroupPlaceRebuild.CreateIndexesAsync(connection, cancellationToken);
+                await IndexUpgrade.ApplyAsync(connection, dialect, cancellationToken);
             }
         }
 
@@ -66,7 +66,7 @@ internal sealed record Migration(int Version, string Name, string Sql)
         // unless the previous server ignored revocations.
         var ignoredRevocations = missing.Exists(migration => migration.Version == RevocationsVersion);
         if (ignoredRevocations || dialect == SqlDialect.Sqlite || await RevocationIndex.Index.IsValidAsync(connection, cancellationToken))
-            await LostRevocations.RestoreAsync(connection, dialect, cancellationToken);
+            await LostRevocations.RestoreAsync(connection, cancellationToken);
         await connection.ExecuteAsync(
             """
             UPDATE approval_search_version SET version = @Version
@@ -141,7 +141,13 @@ internal sealed record Migration(int Version, string Name, string Sql)
                     throw new DataLossException(losses);
                 await ReplicaIdentity.EnsureAsync(connection, database.Dialect, cancellationToken);
                 foreach (var step in steps)
-                    await connection.ExecuteAsync($"{known[step].Sql};\nDELETE FROM schema_migrations WHERE version = {step}", null, cancellationToken);
+                {
+                    if (step == ColumnFill.Version)
+                        await IndexUpgrade.RevertAsync(connection, database.Dialect, cancellationToken);
+                    await connection.ExecuteAsync(
+                        $"{known[step].Sql};\nDELETE FROM schema_migrations WHERE version = {step}", null, cancellationToken);
+                }
+
                 // The data may use any feature that remains. Every row is marked, so that this holds after a further rollback too.
                 if (steps.Count > 0 && version >= CompatibleFromVersion)
                     await connection.ExecuteAsync("UPDATE schema_migrations SET compatible_from = version", null, cancellationToken);

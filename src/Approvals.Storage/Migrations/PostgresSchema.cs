@@ -18,7 +18,12 @@ internal sealed class PostgresSchema(PostgresDatabase database, DatabaseOptions 
     {
         await ServerSettings.CheckAsync(database, options.DurableStorage, cancellationToken);
         return await database.Unlimited.ReadAsync(
-            connection => Migration.CompareAsync(connection, database.Dialect, cancellationToken), cancellationToken);
+            async connection =>
+            {
+                var difference = await Migration.CompareAsync(connection, database.Dialect, cancellationToken);
+                return await ColumnFill.AddIfUnfinishedAsync(connection, difference, cancellationToken);
+            },
+            cancellationToken);
     }
 
     public Task<IReadOnlyList<string>> RevertAsync(int version, bool allowDataLoss, CancellationToken cancellationToken) =>
@@ -28,6 +33,14 @@ internal sealed class PostgresSchema(PostgresDatabase database, DatabaseOptions 
         TextOrder.OutdatedIndexesAsync(database, cancellationToken);
 
     private async Task<SchemaDifference> UpgradeAsync(
+        bool acceptsRetired, Action<long, string>? progress, CancellationToken cancellationToken)
+    {
+        var applied = await MigrateAsync(acceptsRetired, progress, cancellationToken);
+        // The migration lock is free again, so that older nodes can restart meanwhile.
+        return await new ColumnFill(database).FinishAsync(applied, progress, cancellationToken);
+    }
+
+    private async Task<SchemaDifference> MigrateAsync(
         bool acceptsRetired, Action<long, string>? progress, CancellationToken cancellationToken)
     {
         await ServerSettings.CheckAsync(database, options.DurableStorage, cancellationToken);

@@ -8,24 +8,32 @@ internal sealed class SqliteSchema(SqliteDatabase database) : ISchema, IRestored
     public async Task<SchemaDifference> PrepareAsync(CancellationToken cancellationToken, Action<long, string>? progress = null)
     {
         await database.ClaimAsync(cancellationToken);
-        return await database.Requests.TransactionAsync(
+        var applied = await database.Requests.TransactionAsync(
             async connection =>
             {
                 RetirementMark.Refuse(await Migration.CompareAsync(connection, database.Dialect, cancellationToken));
                 return await Migration.UpgradeAsync(connection, database, progress, cancellationToken);
             },
             cancellationToken);
+        return await new ColumnFill(database).FinishAsync(applied, progress, cancellationToken);
     }
 
     public async Task PrepareForRestoreAsync(Action<long, string> progress, CancellationToken cancellationToken)
     {
         await database.ClaimAsync(cancellationToken);
-        await database.Requests.TransactionAsync(
+        var applied = await database.Requests.TransactionAsync(
             connection => Migration.UpgradeAsync(connection, database, progress, cancellationToken), cancellationToken);
+        await new ColumnFill(database).FinishAsync(applied, progress, cancellationToken);
     }
 
     public async Task<SchemaDifference> CompareAsync(CancellationToken cancellationToken) => database.Exists
-        ? await database.Requests.ReadAsync(connection => Migration.CompareAsync(connection, database.Dialect, cancellationToken), cancellationToken)
+        ? await database.Requests.ReadAsync(
+            async connection =>
+            {
+                var difference = await Migration.CompareAsync(connection, database.Dialect, cancellationToken);
+                return await ColumnFill.AddIfUnfinishedAsync(connection, difference, cancellationToken);
+            },
+            cancellationToken)
         : new SchemaDifference([.. Migration.Of(database.Dialect, "Migrations").Select(migration => migration.ToString())], [])
         {
             IsDatabaseNew = true,

@@ -11,7 +11,8 @@ internal sealed class UpgradePlan(SqlDatabase database, ISchema schema, IRebuild
     private static readonly UpgradeStep Search = new(SearchRebuild.Name, IsRebuild: true, ["approval_requests"]);
     private static readonly UpgradeStep Revocations = new(RevocationIndex.Name, IsRebuild: true, ["approval_audit_log"]);
     private static readonly UpgradeStep History = new(ListIndexes.Name, IsRebuild: true, ["approval_requests"]);
-    private static readonly UpgradeStep Places = new(GroupPlaceRebuild.Name, IsRebuild: true, ["approval_requests"]);
+    private static readonly UpgradeStep Layout = new(SupersededIndexes.Name, IsRebuild: true, []);
+    private static readonly UpgradeStep Columns = new(ColumnFill.Name, IsRebuild: false, ["approval_requests"]) { IsResumable = true };
 
     private bool IsPostgres => database.Dialect == SqlDialect.Postgres;
 
@@ -30,12 +31,14 @@ internal sealed class UpgradePlan(SqlDatabase database, ISchema schema, IRebuild
         if (missing.Contains(FirstFormat.Name))
         {
             steps.Insert(0, new UpgradeStep(FirstFormat.Name, IsRebuild: false, ["approval_audit_log"]));
-            return IsPostgres ? [.. steps, Revocations, History, Places] : steps;
+            return IsPostgres ? [.. steps, Columns, Revocations, History, Layout] : [.. steps, Columns];
         }
 
         // A new database has no data.
         if (steps.Count == known.Count)
             return [.. steps.Select(step => step with { GrowsWith = [] })];
+        if (difference.Lacks(ColumnFill.Version) || missing.Any(name => name.StartsWith(ColumnFill.Name, StringComparison.Ordinal)))
+            steps.Add(Columns);
         var rebuilding = (await rebuilds.PendingAsync(cancellationToken)).Select(rebuild => rebuild.Name).ToList();
         return await database.Unlimited.ReadAsync<IReadOnlyList<UpgradeStep>>(
             async connection =>
@@ -47,8 +50,8 @@ internal sealed class UpgradePlan(SqlDatabase database, ISchema schema, IRebuild
                     all.Add(Revocations);
                 if (IsPostgres && await ListIndexes.FindMissingAsync(connection, cancellationToken) is not null)
                     all.Add(History);
-                if (rebuilding.Contains(Places.Name) || missing.Contains(GroupPlaceRebuild.Migration))
-                    all.Add(Places);
+                if (rebuilding.Contains(Layout.Name) || (IsPostgres && difference.Lacks(ColumnFill.Version)))
+                    all.Add(Layout);
                 if (rebuilding.Contains(Search.Name) || await HasOldWordsAsync(connection, cancellationToken))
                     all.Add(Search);
                 return all;

@@ -1,8 +1,11 @@
 using System.Data.Common;
+using System.Text.Json;
+using Approvals.Common.Json;
 using Approvals.Domain.Inbox;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Storage.Preferences;
+using Dapper;
 
 namespace Approvals.Storage.People;
 
@@ -45,12 +48,13 @@ internal sealed class NameTransfer(SqlDialect dialect)
     }
 
     /// <summary>Whoever asked a name for a vote that nobody can cast any more is told, because nobody inherits it. The dispatcher makes the deliveries.</summary>
-    public Task TellRequestersAsync(DbConnection connection, string[] names, CancellationToken cancellationToken) => connection.ExecuteAsync(
-        InsertNotificationsSql(
-            dialect.Either("array_agg(a.principal)", "json_group_array(a.principal)"),
-            $"a.principal {dialect.In("@names")} AND a.open",
-            "a.principal"),
-        new { names, kind = EnumNames.Of(NotificationKind.Undelivered) }, cancellationToken);
+    public Task TellRequestersAsync(DbConnection connection, string[] names, CancellationToken cancellationToken) => NotifyAsync(
+        connection,
+        dialect.Either("array_agg(a.principal)", "json_group_array(a.principal)"),
+        $"a.principal {dialect.In("@names")} AND a.open",
+        "a.principal",
+        new { names },
+        cancellationToken);
 
     /// <summary>Notifies the requesters of the pending requests on which an account cannot vote because it was just reset.</summary>
     public async Task TellRequestersOfResetAsync(DbConnection connection, Principal name, CancellationToken cancellationToken)
@@ -60,16 +64,40 @@ internal sealed class NameTransfer(SqlDialect dialect)
         string[] principals = [name.Text, InboxRow.Anyone, .. groups[0]];
         // The two parts of the second line match the two indexes of pending requests.
         var isAffected = $"""
-            a.principal {dialect.In("@principals")} AND r.requester <> @name AND {RequestSql.ExcludesResetAccounts(dialect, "r")}
+            a.principal {dialect.In("@principals")} AND r.requester <> @name AND r.excludes_reset_accounts
               AND (a.open OR (NOT a.open AND a.decided_at IS NULL))
             """;
-        await connection.ExecuteAsync(
-            InsertNotificationsSql(dialect.Either("ARRAY[@name]", "json_array(@name)"), isAffected, "@name"),
-            new { name = name.Text, principals, kind = EnumNames.Of(NotificationKind.Undelivered) }, cancellationToken);
+        var recipients = dialect.Either("ARRAY[@name]", "json_array(@name)");
+        await NotifyAsync(connection, recipients, isAffected, "@name", new { name = name.Text, principals }, cancellationToken);
     }
 
+    /// <summary>The channels of a stored request, one on each line.</summary>
+    private static string ChannelsIn(string request) =>
+        string.Join('\n', JsonElement.Parse(request).Member("notifyChannels").Items().Select(channel => channel.AsString()));
+
     /// <summary>Adds a notification for each pending request with a matching row <c>a</c>, unless the voter has voted.</summary>
-    private string InsertNotificationsSql(string recipients, string condition, string voter) =>
+    private async Task NotifyAsync(
+        DbConnection connection, string recipients, string condition, string voter, object values, CancellationToken cancellationToken)
+    {
+        var affected = $"""
+            FROM approval_assignees a JOIN approval_requests r ON r.id = a.approval_id
+            WHERE {condition} AND r.status = 'pending'
+              AND NOT EXISTS (SELECT 1 FROM approval_votes v WHERE v.approval_id = a.approval_id AND v.principal = {voter})
+            """;
+        var requests = await connection.QueryAsync(
+            $"SELECT r.id, r.request {affected}",
+            values, row => (Id: row.GetGuid(0), Channels: ChannelsIn(row.GetString(1))), cancellationToken);
+        foreach (var alike in requests.GroupBy(request => request.Channels, request => request.Id, StringComparer.Ordinal))
+        {
+            var parameters = new DynamicParameters(values);
+            parameters.Add("ids", alike.ToArray());
+            parameters.Add("channels", alike.Key.Split('\n', StringSplitOptions.RemoveEmptyEntries));
+            parameters.Add("kind", EnumNames.Of(NotificationKind.Undelivered));
+            await connection.ExecuteAsync(InsertNotificationsSql(recipients, affected), parameters, cancellationToken);
+        }
+    }
+
+    private string InsertNotificationsSql(string recipients, string affected) =>
         $"""
         INSERT INTO approval_intents (approval_id, created_at, version, shard, priority, event, channels, recipients)
         SELECT a.approval_id, clock_timestamp(),
@@ -77,13 +105,8 @@ internal sealed class NameTransfer(SqlDialect dialect)
           coalesce((SELECT min(i.version) FROM approval_intents i WHERE i.approval_id = a.approval_id AND i.version <= 0), 1)
             + coalesce((SELECT min(n.version) FROM approval_notifications n WHERE n.approval_id = a.approval_id AND n.version <= 0), 1) - 2,
           {dialect.Either("approval_shard(a.approval_id)", "('0x' || substr(a.approval_id, -4)) ->> '$' % 30")}, a.priority, @kind,
-          {dialect.Either(
-              @"ARRAY(SELECT json_array_elements_text(replace(r.request, '\u0000', '\ufffd')::json -> 'notifyChannels'))",
-              "json_extract(r.request, '$.notifyChannels')")},
-          {recipients}
-        FROM approval_assignees a JOIN approval_requests r ON r.id = a.approval_id
-        WHERE {condition} AND r.status = 'pending'
-          AND NOT EXISTS (SELECT 1 FROM approval_votes v WHERE v.approval_id = a.approval_id AND v.principal = {voter})
-        GROUP BY a.approval_id, a.priority, r.request
+          @channels, {recipients}
+        {affected} AND a.approval_id {dialect.In("@ids")}
+        GROUP BY a.approval_id, a.priority
         """;
 }

@@ -8,6 +8,7 @@ using Approvals.Application.People;
 using Approvals.Application.PersonalData;
 using Approvals.Application.Preferences;
 using Approvals.Application.Scim;
+using Approvals.Common.Json;
 using Approvals.Domain;
 using Approvals.Domain.PersonalData;
 using Approvals.Domain.Principals;
@@ -25,17 +26,13 @@ internal sealed partial class PersonalDataStore(SqlDatabase database, IPreferenc
     private readonly SqlDialect dialect = database.Dialect;
 
     /// <summary>
-    /// The texts of some approvals in which a spelling of the name occurs, with its place: state, list or event type. Principals and
-    /// destinations are read as JSON strings, because <see cref="PersonMentions"/> searches JSON. The events of earlier erasures stay, so they are left
-    /// out.
+    /// The texts of some approvals that contain a spelling of the name, each with its place: state, list or event type. The server searches
+    /// the request and the state itself. Principals and destinations are read as JSON strings, because <see cref="PersonMentions"/> searches
+    /// JSON. The events of earlier erasures stay, so they are left out.
     /// </summary>
     private string TextsSql => $"""
         SELECT id, place, text FROM (
-          SELECT r.id, 'state' AS place, r.request AS text FROM approval_requests r WHERE r.id {Ids}
-          UNION ALL SELECT r.id, 'state', {UserInClaim("actor")} FROM approval_requests r WHERE r.id {Ids}
-          UNION ALL SELECT r.id, 'state', {UserInClaim("user_login")} FROM approval_requests r WHERE r.id {Ids}
-          UNION ALL SELECT r.id, 'state', r.state FROM approval_requests r WHERE r.id {Ids}
-          UNION ALL SELECT r.id, 'state', r.comments FROM approval_requests r WHERE r.id {Ids}
+          SELECT r.id, 'state' AS place, r.comments AS text FROM approval_requests r WHERE r.id {Ids}
           UNION ALL SELECT r.id, 'state', r.remarks FROM approval_requests r WHERE r.id {Ids}
           UNION ALL SELECT l.approval_id, l.type, l.payload FROM approval_audit_log l WHERE l.approval_id {Ids} AND l.type <> 'erased'
           UNION ALL SELECT r.id, 'list', {JsonOf("r.requester")} FROM approval_requests r WHERE r.id {Ids}
@@ -57,13 +54,17 @@ internal sealed partial class PersonalDataStore(SqlDatabase database, IPreferenc
         return await database.Lists.ReadAsync(
             async connection =>
             {
-                var ids = await connection.QueryAsync(
-                    $"SELECT id FROM approval_requests WHERE id > @after ORDER BY id LIMIT {BatchSize}", new { after }, row => row.GetGuid(0), cancellationToken);
+                var requests = await connection.QueryAsync(
+                    $"SELECT id, request, state FROM approval_requests WHERE id > @after ORDER BY id LIMIT {BatchSize}", new { after },
+                    row => (Id: row.GetGuid(0), IsNamed: IsInRequest(mentions, row.GetString(1)) || mentions.IsIn(row.GetString(2))),
+                    cancellationToken);
+                var ids = requests.Select(request => request.Id).ToList();
                 var texts = await connection.QueryAsync(
                     TextsSql, new { ids = ids.ToArray(), patterns = mentions.Spellings.Select(PatternOf).ToArray() },
                     row => (Id: row.GetGuid(0), Place: row.GetString(1), Text: row.GetString(2)), cancellationToken);
-                var found = from text in texts
-                            where mentions.IsIn(text.Text)
+                var inTexts = texts.Where(text => mentions.IsIn(text.Text)).Select(text => (text.Id, text.Place));
+                var inRequests = requests.Where(request => request.IsNamed).Select(request => (request.Id, Place: "state"));
+                var found = from text in inTexts.Concat(inRequests)
                             group text.Place by text.Id into places
                             orderby places.Key
                             select new PersonOccurrence(places.Key, IsNamed: places.Any(place => place != "list"))
@@ -217,8 +218,16 @@ internal sealed partial class PersonalDataStore(SqlDatabase database, IPreferenc
         }
     }
 
-    /// <summary>GitHub and GitLab name a run's user by login, which is found only in the form of a principal.</summary>
-    private string UserInClaim(string name) => JsonOf($"'user:' || ({RequestSql.Claim(dialect, "r", name)})");
+    private static bool IsInRequest(PersonMentions mentions, string request)
+    {
+        if (mentions.IsIn(request))
+            return true;
+
+        // GitHub and GitLab name a run's user by login, which is found only in the form of a principal.
+        var claims = JsonElement.Parse(request).Member("workload").Member("claims");
+        JsonElement[] logins = [claims.Member("actor"), claims.Member("user_login")];
+        return Array.Exists(logins, login => login.HasValue() && mentions.IsInText($"user:{login}"));
+    }
 
     private string JsonOf(string column) => dialect.Either($"to_json({column})::text", $"json_quote({column})");
 

@@ -12,6 +12,9 @@ namespace Approvals.Storage.Reading;
 /// <summary>The queries for the lists of pending approvals, and of decided approvals by time of decision.</summary>
 internal static class ApprovalLists
 {
+    private const string IsAdministration = "(SELECT m.is_administration IS NOT NULL FROM approval_requests m WHERE m.id = a.approval_id)";
+    private const string IsInitiator = "(SELECT i.initiator FROM approval_requests i WHERE i.id = a.approval_id) = a.principal";
+
     /// <summary>The ranges of the list. A later range is read only while the page is not full.</summary>
     /// <param name="named">The result of <see cref="NamedRequesters.FindAsync"/>.</param>
     public static IReadOnlyList<ListBuilder> Pending(
@@ -34,8 +37,8 @@ internal static class ApprovalLists
     {
         var (conditions, names) = Conditions(dialect, reader, filter.Priority, filter.Requester, filter.Tag, filter.Only);
         MatchSearch(dialect, conditions, filter.Words, named);
-        MatchPolicy(dialect, conditions, filter.Policy);
-        MatchInitiator(dialect, conditions, names, filter.Initiator);
+        MatchPolicy(conditions, filter.Policy);
+        MatchInitiator(conditions, names, filter.Initiator);
         MatchDecision(dialect, conditions, filter);
         if (filter.WorkflowId is not null)
             conditions.And("r.workflow_id = @workflowId", "workflowId", filter.WorkflowId);
@@ -51,7 +54,7 @@ internal static class ApprovalLists
         }
 
         var list = ByDecision(dialect, filter, conditions);
-        return Visible(list, dialect, reader, names, filter.IsOwn, filter.Initiator, Decided(filter, "r"), Decided(filter, "a"));
+        return Visible(list, reader, names, filter.IsOwn, filter.Initiator, Decided(filter, "r"), Decided(filter, "a"));
     }
 
     /// <summary>A list without streams in the order of the history, with the parameters of <see cref="Decided"/>.</summary>
@@ -74,7 +77,7 @@ internal static class ApprovalLists
     private static void MatchDecision(ListDialect dialect, SqlConditions conditions, HistoryFilter filter)
     {
         if (filter.Cause == Cause.Superseded)
-            conditions.And($"(r.cause = 'superseded' OR {SupersededSql.IsSuperseded(dialect.Sql)})");
+            conditions.And($"(r.cause = 'superseded' OR {SupersededSql.IsSuperseded})");
         else if (filter.Cause is { } cause)
             conditions.And("r.cause = @cause", "cause", EnumNames.Of(cause));
         if (filter.IsAutomatic is { } isAutomatic)
@@ -92,8 +95,8 @@ internal static class ApprovalLists
     {
         var (conditions, names) = Conditions(dialect, reader, filter.Priority, filter.Requester, filter.Tag, filter.Only);
         MatchSearch(dialect, conditions, filter.Words, named);
-        MatchPolicy(dialect, conditions, filter.Policy);
-        MatchInitiator(dialect, conditions, names, filter.Initiator);
+        MatchPolicy(conditions, filter.Policy);
+        MatchInitiator(conditions, names, filter.Initiator);
         if (filter.WorkflowId is not null)
         {
             // The index of a workflow includes its history, so it is read only as a set, which has a limit.
@@ -103,9 +106,9 @@ internal static class ApprovalLists
 
         var list = new ListBuilder(dialect, order, range, conditions) { Parts = PartsOf(filter) };
         if (filter.Mine)
-            return list.Assigned(AssigneesOf(reader), WaitsFor(dialect, reader, names));
+            return list.Assigned(AssigneesOf(reader), WaitsFor(reader, names));
         string[] assigned = ["a.open", "NOT a.open AND a.decided_at IS NULL"];
-        return Visible(list, dialect, reader, names, filter.IsOwn, filter.Initiator, "r.status = 'pending'", assigned);
+        return Visible(list, reader, names, filter.IsOwn, filter.Initiator, "r.status = 'pending'", assigned);
     }
 
     /// <summary>The approvals that wait for the vote of an approver.</summary>
@@ -114,32 +117,25 @@ internal static class ApprovalLists
         var (conditions, order) = (new SqlConditions(), new SortOrder("deadline"));
         var names = new ReaderNames(reader, dialect, conditions.Parameters);
         return new ListBuilder(dialect, order, KeysetRange.Of(order, null, nullsComeLast: true).Single(), conditions)
-            .Assigned(AssigneesOf(reader), WaitsFor(dialect, reader, names));
+            .Assigned(AssigneesOf(reader), WaitsFor(reader, names));
     }
 
-    private static string WaitsFor(ListDialect dialect, Caller reader, ReaderNames names) =>
+    private static string WaitsFor(Caller reader, ReaderNames names) =>
         $"a.open AND {names.HasNotVoted} AND {names.NotOwn}{names.NotOfPredecessor("a")}{names.NotExcludedByReset()}"
-        + (reader.Self.Kind == PrincipalKind.Service ? $" AND {CountsForService(dialect, names)}" : "")
-        + (reader.CanVoteOnAdministration ? "" : $" AND NOT {IsAdministration(dialect)}")
-        + (reader.Is(Roles.Approver) ? "" : $" AND {IsAdministration(dialect)}");
-
-    private static string IsAdministration(ListDialect dialect) =>
-        $"(SELECT {RequestSql.IsAdministration(dialect.Sql, "m")} FROM approval_requests m WHERE m.id = a.approval_id)";
+        + (reader.Self.Kind == PrincipalKind.Service ? $" AND {CountsForService(names)}" : "")
+        + (reader.CanVoteOnAdministration ? "" : $" AND NOT {IsAdministration}")
+        + (reader.Is(Roles.Approver) ? "" : $" AND {IsAdministration}");
 
     /// <summary>Under a named policy, a service can vote only where it is named, and not through a group or the approver role.</summary>
-    private static string CountsForService(ListDialect dialect, ReaderNames names)
-    {
-        var policy = dialect.Sql.Either(
-            @"replace(p.request, '\u0000', '\ufffd')::json -> 'policy' ->> 'name'", "json_extract(p.request, '$.policy.name')");
-        return $"(a.principal {names.IsSelf} OR (SELECT {policy} FROM approval_requests p WHERE p.id = a.approval_id) IS NULL)";
-    }
+    private static string CountsForService(ReaderNames names) =>
+        $"(a.principal {names.IsSelf} OR (SELECT p.policy_name FROM approval_requests p WHERE p.id = a.approval_id) IS NULL)";
 
     /// <summary>Adds the streams of the approvals that the reader may see. An initiator has a row in <c>approval_assignees</c>, which serves as the index.</summary>
     /// <param name="isOwn">True for only the requests that the reader created or initiated.</param>
     /// <param name="condition">The condition on <c>approval_requests r</c>.</param>
     /// <param name="assigned">The same condition on <c>approval_assignees a</c>, in one part for each index.</param>
     public static ListBuilder Visible(
-        ListBuilder list, ListDialect dialect, Caller reader, ReaderNames names, bool isOwn, Principal? initiator, string condition,
+        ListBuilder list, Caller reader, ReaderNames names, bool isOwn, Principal? initiator, string condition,
         params string[] assigned)
     {
         if (reader.Run is { } run)
@@ -160,15 +156,14 @@ internal static class ApprovalLists
             return list;
         }
 
-        var isInitiator = $"(SELECT {InitiatorOf(dialect, "i")} FROM approval_requests i WHERE i.id = a.approval_id) = a.principal";
         foreach (var part in assigned.Select(part => part + names.NotOfPredecessor("a")))
         {
             if (reader.Is(Roles.Approver) && !isOwn)
                 list.Assigned(AssigneesOf(reader), part);
             else if (reader.IsAdminApprover && !isOwn)
-                list.Assigned(AssigneesOf(reader), $"{part} AND ({isInitiator} OR {IsAdministration(dialect)})");
+                list.Assigned(AssigneesOf(reader), $"{part} AND ({IsInitiator} OR {IsAdministration})");
             else
-                list.Assigned(names.Current, $"{part} AND {isInitiator}");
+                list.Assigned(names.Current, $"{part} AND {IsInitiator}");
         }
 
         // Each name has a stream, because one stream for all would not be in the order of an index.
@@ -222,29 +217,18 @@ internal static class ApprovalLists
             conditions.LimitTo([]);
     }
 
-    /// <summary>Uses the expression of the index <c>approval_requests_policy</c>, because a database finds the index only by it.</summary>
-    public static string HasPolicy(SqlDialect dialect, string parameter) => dialect.Either(
-        postgres: $$"""
-        r.request LIKE '%"policy":{%'
-          AND (replace(r.request, '\u0000', '\ufffd')::json -> 'policy' ->> 'name') COLLATE "C" = {{parameter}}
-        """,
-        sqlite: $"json_extract(r.request, '$.policy.name') = {parameter}");
-
-    private static void MatchPolicy(ListDialect dialect, SqlConditions conditions, string? policy)
+    private static void MatchPolicy(SqlConditions conditions, string? policy)
     {
         if (policy is not null)
-            conditions.And(HasPolicy(dialect.Sql, "@policy"), "policy", policy);
+            conditions.And("r.policy_name = @policy", "policy", policy);
     }
 
     /// <summary>A user who creates a request is its initiator, although the request stores none.</summary>
-    private static void MatchInitiator(ListDialect dialect, SqlConditions conditions, ReaderNames names, Principal? initiator)
+    private static void MatchInitiator(SqlConditions conditions, ReaderNames names, Principal? initiator)
     {
         if (initiator is not null)
-            conditions.And($"coalesce({InitiatorOf(dialect, "r")}, CASE WHEN r.requester LIKE 'user:%' THEN r.requester END) {names.IsPerson(initiator, "initiator")}");
+            conditions.And($"coalesce(r.initiator, CASE WHEN r.requester LIKE 'user:%' THEN r.requester END) {names.IsPerson(initiator, "initiator")}");
     }
-
-    private static string InitiatorOf(ListDialect dialect, string table) =>
-        dialect.Sql.Either($@"(replace({table}.request, '\u0000', '\ufffd')::json ->> 'initiator')", $"json_extract({table}.request, '$.initiator')");
 
     /// <summary>The principals in <c>approval_assignees</c> that include the reader; none for a reader without an inbox.</summary>
     private static IReadOnlyList<string> AssigneesOf(Caller reader) => reader.HasInbox ? NotificationRecipients.Of(reader) : [];

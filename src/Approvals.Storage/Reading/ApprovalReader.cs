@@ -56,24 +56,24 @@ internal sealed class ApprovalReader(SqlDatabase database, IJournal journal, Tim
     public async Task<Approval?> ApprovedBeforeAsync(Approval approval, Caller reader, CancellationToken cancellationToken) =>
         approval.Request.WorkflowId is not { } workflowId ? null : await database.Lists.ReadAsync(
             async connection => await connection.StreamAsync(
-                approval.Request.Concurrency is null ? ApprovedBeforeSql(database.Dialect) : ApprovedBeforeInGroupSql(database.Dialect),
+                approval.Request.Concurrency is null ? ApprovedBeforeSql() : ApprovedBeforeInGroupSql(),
                 new { workflowId, jobId = approval.Request.JobId ?? "", approval.Id, concurrency = approval.Request.Concurrency },
                 row => StateRow.Restore(row.GetGuid(0), row.GetString(1), row.GetString(2)), cancellationToken)
                 .FirstOrDefaultAsync(found => found is Approval.Decided { Erased: false, Revocation: null } && Visibility.MayRead(found, reader), cancellationToken),
             cancellationToken);
 
     /// <summary>IDs are version 7 UUIDs, so their order is the order of creation.</summary>
-    internal static string ApprovedBeforeSql(SqlDialect dialect, int depth = IEarlierApprovals.SearchDepth) => $"""
-        SELECT r.id, r.request, r.state FROM approval_requests r
+    internal static string ApprovedBeforeSql(int depth = IEarlierApprovals.SearchDepth) => $"""
+        SELECT r.id, r.request, r.state, r.concurrency FROM approval_requests r
         WHERE r.status = 'approved' AND r.workflow_id = @workflowId AND r.id < @Id
-          AND {RequestSql.JobOf(dialect)} = @jobId
+          AND coalesce(r.job_id, '') = @jobId
         ORDER BY r.id DESC LIMIT {depth}
         """;
 
     /// <summary>The index does not know the concurrency, so only the newest requests of the job are searched for it.</summary>
-    internal static string ApprovedBeforeInGroupSql(SqlDialect dialect) => $"""
-        SELECT n.id, n.request, n.state FROM ({ApprovedBeforeSql(dialect, IEarlierApprovals.SearchDepthInGroup)}) n
-        WHERE {dialect.Either(@"replace(n.request, '\u0000', '\ufffd')::json ->> 'concurrency'", "json_extract(n.request, '$.concurrency')")} = @concurrency
+    internal static string ApprovedBeforeInGroupSql() => $"""
+        SELECT n.id, n.request, n.state FROM ({ApprovedBeforeSql(IEarlierApprovals.SearchDepthInGroup)}) n
+        WHERE n.concurrency = @concurrency
         ORDER BY n.id DESC LIMIT {IEarlierApprovals.SearchDepth}
         """;
 

@@ -32,7 +32,7 @@ internal sealed class HistoryIndexes
         if (!seesEverything || !NarrowsTheList)
         {
             var (list, names) = Add();
-            ApprovalLists.Visible(list, dialect, reader, names, filter.IsOwn, initiator: null, Decided("r"), Decided("a"));
+            ApprovalLists.Visible(list, reader, names, filter.IsOwn, initiator: null, Decided("r"), Decided("a"));
         }
     }
 
@@ -53,7 +53,7 @@ internal sealed class HistoryIndexes
             case EffectiveStatus.Expired:
                 // An incomplete restore also expires approvals that have no time limit.
                 Add().List
-                    .Requests($"{Decided("r")} AND {EffectiveStatusSql.CanExpire}", "approval_requests_expiring")
+                    .Requests($"{Decided("r")} AND {EffectiveStatusSql.CanExpire}", "approval_requests_time_limit")
                     .Requests($"{Decided("r")} AND {RestoreSql.AnyRestore}", "approval_requests_decided");
                 break;
             default:
@@ -96,7 +96,7 @@ internal sealed class HistoryIndexes
         if (filter.WorkflowId is not null)
             AddEqual("r.workflow_id = @value", filter.WorkflowId, "approval_requests_workflow_decided");
         if (filter.Policy is not null)
-            AddEqual(ApprovalLists.HasPolicy(dialect.Sql, "@value"), filter.Policy, "approval_requests_policy");
+            AddEqual("r.policy_name = @value", filter.Policy, "approval_requests_policy_name");
     }
 
     private void AddPeople()

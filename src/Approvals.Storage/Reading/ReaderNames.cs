@@ -65,7 +65,7 @@ internal sealed class ReaderNames
     /// <summary>Begins with AND, unless it is empty. Excludes the rows <c>a</c> on which the reader cannot vote after a reset.</summary>
     public string NotExcludedByReset() => reader.Person?.Account?.ResetAt is not { } resetAt ? "" : $"""
          AND (a.created_at > {Parameter(parameters, resetAt)}
-          OR NOT (SELECT {RequestSql.ExcludesResetAccounts(dialect.Sql, "x")} FROM approval_requests x WHERE x.id = a.approval_id))
+          OR (SELECT x.excludes_reset_accounts IS NULL FROM approval_requests x WHERE x.id = a.approval_id))
         """;
 
     private static IEnumerable<string> RequestersOf(Person person, DynamicParameters parameters) =>

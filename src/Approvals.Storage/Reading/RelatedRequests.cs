@@ -1,4 +1,5 @@
 using System.Data.Common;
+using System.Text.Json;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Starting;
@@ -13,6 +14,9 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
 {
     private const string Columns = "r.id, r.status, r.cause, r.title, r.decided_at, r.requester";
     private const string InWorkflow = "FROM approval_requests r WHERE r.workflow_id = @workflowId";
+    private const string NamesPrevious = $"tags ->> '{RequestNotices.PreviousTag}' = @namesPrevious";
+    private const string SelectWhole = $"SELECT r.id, r.request, r.state, r.remarks, {CollectedDecisions.TimeSql} FROM approval_requests r";
+    private const int MaxChangeRequests = 10;
 
     private readonly string sql = Sql(database.Dialect);
     private readonly string betweenSql = BetweenSql(database.Dialect);
@@ -27,16 +31,21 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
             requester = request.Requester.Text,
             workflowId = request.WorkflowId ?? "",
             jobId = request.JobId ?? "",
-            hash = $"%{request.ContextHash}%",
-            content = SameContentSql.ContentOf(request),
+            contextKey = RequestColumns.ContextKeyOf(request),
+            filesKey = SameContentSql.FilesKeyOf(request),
             anyTitle = RunIdentity.HasCommand(request) || ManualRequests.HasAmount(request),
             groupKey = GroupKey.Of(request) ?? "",
             policy = request.Policy?.Name ?? "",
             previous = Guid.TryParse(request.Tags.GetValueOrDefault(RequestNotices.PreviousTag), out var named) ? named : approval.Id,
-            namesPrevious = $"%{named}%",
+            namesPrevious = named.ToString(),
         };
-        var found = await database.Lists.QueryAsync(sql, values, Read, cancellationToken);
-        var related = found.OfType<Approval>().ToList();
+        var found = await database.Lists.QueryAsync(sql, values, ReadCandidate, cancellationToken);
+        var related = found.Select(candidate => candidate.Whole).OfType<Approval>().ToList();
+        var changeRequests = found.Where(candidate => candidate.ChangesRequestedAt is not null)
+            .OrderByDescending(candidate => candidate.ChangesRequestedAt)
+            .Take(MaxChangeRequests)
+            .Select(candidate => candidate.Id);
+        related.AddRange(await LoadAsync([.. changeRequests.Except(related.Select(other => other.Id))], cancellationToken));
         if (related.Where(other => RequestSequence.Follows(approval, other)).MaxBy(other => other.Id) is not { } changed)
             return related;
 
@@ -50,11 +59,7 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
 
     public async Task<Approval.Decided?> FindPredecessorAsync(Approval approval, CancellationToken cancellationToken) =>
         await database.Lists.QuerySingleOrDefaultAsync(
-            $"""
-            SELECT r.id, r.request, r.state, r.remarks, {CollectedDecisions.TimeSql}
-            FROM approval_requests r WHERE r.id = ({CollectedDecisions.PredecessorSql})
-            """,
-            new { approval.Id }, Read, cancellationToken) as Approval.Decided;
+            $"{SelectWhole} WHERE r.id = ({CollectedDecisions.PredecessorSql})", new { approval.Id }, Read, cancellationToken) as Approval.Decided;
 
     public async Task<bool> HasStarterLeftAsync(Approval approval, CancellationToken cancellationToken) =>
         approval.Request.StartedBy is { } starter && await database.Lists.QuerySingleOrDefaultAsync(
@@ -70,16 +75,12 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
     internal static string Sql(SqlDialect dialect)
     {
         var limit = $"LIMIT {IRelatedRequests.SearchDepth}";
-        var approvedInJob = $"SELECT r.id {InWorkflow} AND r.status = 'approved' AND {RequestSql.JobOf(dialect)} = @jobId";
+        var approvedInJob = $"SELECT r.id {InWorkflow} AND r.status = 'approved' AND coalesce(r.job_id, '') = @jobId";
         var candidates = $"""
             SELECT id FROM (
               SELECT id FROM recent n WHERE status = 'rejected' AND cause IN ('votes', 'override')
-                AND (title = @Title OR (SELECT r.request LIKE @hash FROM approval_requests r WHERE r.id = n.id))
+                AND (title = @Title OR (SELECT r.context_key = @contextKey FROM approval_requests r WHERE r.id = n.id))
               ORDER BY decided_at DESC LIMIT 3) rejected
-            UNION SELECT id FROM (
-              SELECT id FROM recent n WHERE status = 'rejected' AND requester = @requester AND id < @Id
-                AND (SELECT r.state LIKE '%changesRequested%' FROM approval_requests r WHERE r.id = n.id)
-              ORDER BY decided_at DESC LIMIT 10) changes_requested
             UNION SELECT id FROM (
               SELECT id FROM recent WHERE status = 'approved' AND title = @Title ORDER BY decided_at DESC LIMIT 1) approved
             UNION SELECT id FROM (
@@ -88,32 +89,37 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
               ORDER BY decided_at DESC LIMIT 1) approved_in_group
             UNION SELECT id FROM (
               SELECT id FROM recent n WHERE status = 'approved' AND (title = @Title OR @anyTitle)
-                AND (SELECT r.request LIKE @hash FROM approval_requests r WHERE r.id = n.id)
+                AND (SELECT r.context_key = @contextKey FROM approval_requests r WHERE r.id = n.id)
               ORDER BY decided_at DESC LIMIT 3) repeated
             UNION SELECT id FROM (
               SELECT id FROM newest n WHERE status = 'pending' AND requester = @requester
-                AND (SELECT {RequestSql.JobOf(dialect)} FROM approval_requests r WHERE r.id = n.id) = @jobId
+                AND (SELECT coalesce(r.job_id, '') FROM approval_requests r WHERE r.id = n.id) = @jobId
               ORDER BY id DESC LIMIT 2) waiting
             UNION SELECT id FROM ({approvedInJob} AND r.id > @Id ORDER BY r.id DESC LIMIT 2) released
             UNION SELECT id FROM ({approvedInJob} AND r.id < @Id ORDER BY r.id DESC LIMIT 1) earlier
             UNION SELECT id FROM (
               SELECT id FROM (
-                SELECT r.id, r.request FROM approval_requests r WHERE @anyTitle AND r.requester = @requester AND r.status = 'pending'
+                SELECT r.id, r.context_key FROM approval_requests r WHERE @anyTitle AND r.requester = @requester AND r.status = 'pending'
                 ORDER BY r.deadline DESC, r.id DESC {limit}) n
-              WHERE n.request LIKE @hash ORDER BY id LIMIT 2) duplicates
+              WHERE n.context_key = @contextKey ORDER BY id LIMIT 2) duplicates
             UNION SELECT id FROM (
               SELECT id FROM recent n WHERE @previous <> @Id AND status = 'approved' AND requester = @requester
-                AND (SELECT r.request LIKE @namesPrevious FROM approval_requests r WHERE r.id = n.id)
+                AND (SELECT r.{NamesPrevious} FROM approval_requests r WHERE r.id = n.id)
               ORDER BY decided_at DESC LIMIT 2) resent
             UNION SELECT id FROM (
               SELECT id FROM (
-                SELECT r.id, r.request FROM approval_requests r WHERE @previous <> @Id AND r.requester = @requester AND r.status = 'pending'
+                SELECT r.id, r.tags FROM approval_requests r WHERE @previous <> @Id AND r.requester = @requester AND r.status = 'pending'
                 ORDER BY r.deadline DESC, r.id DESC {limit}) n
-              WHERE n.request LIKE @namesPrevious ORDER BY id LIMIT 2) resent_pending
+              WHERE n.{NamesPrevious} ORDER BY id LIMIT 2) resent_pending
             UNION {SameContentSql.Candidates(dialect)}
             UNION SELECT id FROM approval_requests WHERE id = @previous
             """;
-        return SelectSql(dialect, candidates);
+        // Only the state shows whether a rejection requests changes. These rows lack the request, because most are not needed.
+        const string Rejections = "SELECT id FROM recent WHERE status = 'rejected' AND requester = @requester AND id < @Id";
+        return $"""
+            {SelectSql(dialect, candidates)}
+            UNION ALL SELECT r.id, NULL, r.state, NULL, NULL FROM approval_requests r WHERE r.id {dialect.InQuery(Rejections)}
+            """;
     }
 
     /// <summary>The requester's recent requests between <c>@after</c> and <c>@Id</c>.</summary>
@@ -137,11 +143,36 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
                 ORDER BY r.decided_at DESC, r.id DESC {limit}) own
               UNION SELECT * FROM (
                 SELECT {Columns} FROM approval_requests r
-                WHERE @policy <> '' AND {ApprovalLists.HasPolicy(dialect, "@policy")} AND r.decided_at IS NOT NULL
+                WHERE @policy <> '' AND r.policy_name = @policy AND r.decided_at IS NOT NULL
                 ORDER BY r.decided_at DESC, r.id DESC {limit}) governed WHERE requester = @requester)
-            SELECT r.id, r.request, r.state, r.remarks, {CollectedDecisions.TimeSql}
-            FROM approval_requests r WHERE r.id <> @Id AND r.id {dialect.InQuery(candidates)}
+            {SelectWhole} WHERE r.id <> @Id AND r.id {dialect.InQuery(candidates)}
             """;
+    }
+
+    private async Task<IEnumerable<Approval>> LoadAsync(Guid[] ids, CancellationToken cancellationToken)
+    {
+        if (ids.Length == 0)
+            return [];
+        var found = await database.Lists.QueryAsync(
+            $"{SelectWhole} WHERE r.id {database.Dialect.In("@ids")}", new { ids }, Read, cancellationToken);
+        return found.OfType<Approval>();
+    }
+
+    private static (Guid Id, Approval? Whole, DateTimeOffset? ChangesRequestedAt) ReadCandidate(DbDataReader row) =>
+        row.IsDBNull(1) ? (row.GetGuid(0), null, ChangesRequestedAt(row.GetString(2))) : (row.GetGuid(0), Read(row), null);
+
+    /// <returns>Null if the decision requests no changes, or if this version cannot read the state.</returns>
+    private static DateTimeOffset? ChangesRequestedAt(string state)
+    {
+        try
+        {
+            var decision = JsonSerializer.Deserialize(state, DomainJson.Compact.ApprovalSnapshot)?.Decision;
+            return decision is { ChangesRequested: true } ? decision.At : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
     }
 
     private static Approval? Read(DbDataReader row)

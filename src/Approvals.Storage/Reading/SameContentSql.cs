@@ -7,19 +7,14 @@ namespace Approvals.Storage.Reading;
 /// <summary>Selects the latest approvals and rejections of the same context or SQL, however old they are.</summary>
 internal static class SameContentSql
 {
-    /// <summary>The value of <c>@content</c>, in the form of a stored request. It has the context only if the command runs SQL.</summary>
-    public static string ContentOf(ApprovalRequest request) =>
-        $$"""{"contextHash":"{{request.ContextHash}}","context":{{(RunIdentity.RunsSql(request) ? request.Context.Text : "{}")}}}""";
+    /// <summary>The value of <c>@filesKey</c>. It is empty, and matches nothing, unless the command runs SQL.</summary>
+    public static string FilesKeyOf(ApprovalRequest request) => RunIdentity.RunsSql(request) ? RequestColumns.FilesKeyOf(request)! : "";
 
-    /// <summary>A query for IDs, with the parameters <c>@content</c>, <c>@requester</c> and <c>@workflowId</c>.</summary>
+    /// <summary>A query for IDs. It uses <c>@contextKey</c>, <c>@filesKey</c>, <c>@requester</c> and <c>@workflowId</c>.</summary>
     public static string Candidates(SqlDialect dialect)
     {
         var status = dialect.Either("r.status COLLATE \"C\"", "r.status");
-        var sameContext = IsSame(RequestSql.ContextKey);
-        var sameFiles = $"{RequestSql.MayHaveCommandFiles} AND {IsSame(RequestSql.CommandFilesKey)} AND {IsSame(RequestSql.CommandFiles)}";
-        return $"{Decisions(sameContext)} UNION {Decisions(sameFiles)}";
-
-        string IsSame(Func<SqlDialect, string, string> value) => $"{value(dialect, "r.request")} = {value(dialect, "@content")}";
+        return $"{Decisions("r.context_key = @contextKey")} UNION {Decisions("r.files_key = @filesKey")}";
 
         string Decisions(string condition) =>
             $"{Latest($"{condition} AND {status} = 'approved'")} UNION {Latest($"{condition} AND {status} = 'rejected'")}";

@@ -7,6 +7,11 @@ namespace Approvals.Storage.Reading;
 
 internal sealed class SupersededRequests(SqlDatabase database) : ISupersededRequests
 {
+    private const string InSameGroup = """
+        r.requester = @requester AND r.concurrency = @concurrency
+          AND coalesce(r.workflow_id, '') = @workflowId AND coalesce(r.policy_name, '') = @policy
+        """;
+
     /// <summary>Creation times come from an estimate of the database's clock.</summary>
     private static readonly TimeSpan ClockTolerance = TimeSpan.FromSeconds(1);
 
@@ -23,11 +28,11 @@ internal sealed class SupersededRequests(SqlDatabase database) : ISupersededRequ
         if (group?.SuccessorOf(approval, (approval as Approval.Decided)?.CollectedBy) is { } started)
             return started;
 
-        var (other, own) = Places(database.Dialect, approval.Request.OrderTimeMs is not null);
+        var (other, own) = Places(approval.Request.OrderTimeMs is not null);
         return await database.Requests.QuerySingleOrDefaultAsync(
             $"""
             SELECT r.id FROM approval_requests r
-            WHERE {InSameGroup(database.Dialect)} AND {Status(database.Dialect)} IN ('pending', 'approved') AND {other} > {own}
+            WHERE {InSameGroup} AND {Status(database.Dialect)} IN ('pending', 'approved') AND {other} > {own}
             ORDER BY r.created_at DESC, r.id DESC LIMIT 1
             """,
             ValuesOf(approval, []), row => (Guid?)row.GetGuid(0), cancellationToken);
@@ -40,8 +45,8 @@ internal sealed class SupersededRequests(SqlDatabase database) : ISupersededRequ
 
     internal static string Sql(SqlDialect dialect, bool hasOrderTime = false, bool hasExceptions = false)
     {
-        var (other, own) = Places(dialect, hasOrderTime);
-        var same = InSameGroup(dialect) + (hasExceptions ? $" AND NOT (r.id {dialect.In("@except")})" : "");
+        var (other, own) = Places(hasOrderTime);
+        var same = InSameGroup + (hasExceptions ? $" AND NOT (r.id {dialect.In("@except")})" : "");
         var status = Status(dialect);
         return $"""
             SELECT id, newer FROM (
@@ -58,29 +63,9 @@ internal sealed class SupersededRequests(SqlDatabase database) : ISupersededRequ
     }
 
     /// <summary>The places of the row and of the approval, as in <see cref="GroupStart"/>. Only creation times have an index.</summary>
-    private static (string Other, string Own) Places(SqlDialect dialect, bool hasOrderTime)
-    {
-        if (!hasOrderTime)
-            return ("(r.created_at, r.id)", "(@CreatedAt, @Id)");
-        var time = dialect.Either(
-            @"coalesce((replace(r.request, '\u0000', '\ufffd')::json ->> 'orderTimeMs')::bigint, extract(epoch FROM r.created_at) * 1000)",
-            "coalesce(json_extract(r.request, '$.orderTimeMs'), r.created_at)");
-        return ($"({time}, r.created_at, r.id)", "(@orderTimeMs, @CreatedAt, @Id)");
-    }
-
-    /// <summary>Repeats the expression of the index <c>approval_requests_concurrency</c>, so that the database uses it.</summary>
-    private static string InSameGroup(SqlDialect dialect) => dialect.Either(
-        """
-        r.requester = @requester AND r.request LIKE '%"concurrency":%'
-          AND (replace(r.request, '\u0000', '\ufffd')::json ->> 'concurrency') COLLATE "C" = @concurrency
-          AND coalesce(r.workflow_id, '') = @workflowId
-          AND coalesce(replace(r.request, '\u0000', '\ufffd')::json #>> '{policy,name}', '') = @policy
-        """,
-        """
-        r.requester = @requester AND json_extract(r.request, '$.concurrency') IS NOT NULL
-          AND json_extract(r.request, '$.concurrency') = @concurrency
-          AND coalesce(r.workflow_id, '') = @workflowId AND coalesce(json_extract(r.request, '$.policy.name'), '') = @policy
-        """);
+    private static (string Other, string Own) Places(bool hasOrderTime) => hasOrderTime
+        ? ("(r.order_at, r.created_at, r.id)", "(@orderAt, @CreatedAt, @Id)")
+        : ("(r.created_at, r.id)", "(@CreatedAt, @Id)");
 
     private static string Status(SqlDialect dialect) => dialect.Either("r.status COLLATE \"C\"", "r.status");
 
@@ -89,7 +74,7 @@ internal sealed class SupersededRequests(SqlDatabase database) : ISupersededRequ
         except,
         approval.Id,
         approval.CreatedAt,
-        orderTimeMs = approval.Request.OrderTimeMs ?? 0,
+        orderAt = GroupStart.OrderTimeOf(approval),
         requester = approval.Request.Requester.Text,
         concurrency = approval.Request.Concurrency,
         workflowId = approval.Request.WorkflowId ?? "",

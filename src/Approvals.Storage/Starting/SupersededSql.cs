@@ -14,27 +14,23 @@ internal static class SupersededSql
         WHERE l.approval_id = r.id AND l.type IN ('started', 'redeemed', 'result-reported') LIMIT 1
         """;
 
+    private const string HasNewerStart = """
+        SELECT CASE WHEN g.newest_at <> r.order_at THEN g.newest_at > r.order_at
+          ELSE (SELECT (n.created_at, n.id) > (r.created_at, r.id) FROM approval_requests n WHERE n.id = g.newest_id) END
+        FROM start_groups g WHERE g.key = r.group_key
+        """;
+
     /// <summary>The cases are in the order in which they rule out the most rows.</summary>
-    public static string IsSuperseded(SqlDialect dialect) => $"""
+    public const string IsSuperseded = $"""
         CASE WHEN r.group_key IS NULL OR r.status <> 'approved' THEN false
         WHEN ({CollectedDecisions.TimeSql}) IS NOT NULL THEN false
-        WHEN ({HasNewerStart(dialect)}) THEN ({Use}) IS NULL
+        WHEN ({HasNewerStart}) THEN ({Use}) IS NULL
         ELSE false END
         """;
 
     /// <summary>Reads only the approvals that are in a group. The query ends with its conditions, so that a caller can add more.</summary>
     public static string Ids(SqlDialect dialect) => $"""
         SELECT r.id FROM approval_requests r {dialect.Either("", "INDEXED BY approval_requests_group")}
-        WHERE r.group_key IS NOT NULL AND {IsSuperseded(dialect)}
+        WHERE r.group_key IS NOT NULL AND {IsSuperseded}
         """;
-
-    private static string HasNewerStart(SqlDialect dialect)
-    {
-        var newestId = dialect.Either("(g.state::json #>> '{newest,id}')::uuid", "json_extract(g.state, '$.newest.id')");
-        return $"""
-            SELECT CASE WHEN g.newest_at <> r.order_at THEN g.newest_at > r.order_at
-              ELSE (SELECT (n.created_at, n.id) > (r.created_at, r.id) FROM approval_requests n WHERE n.id = {newestId}) END
-            FROM start_groups g WHERE g.key = r.group_key
-            """;
-    }
 }

@@ -10,7 +10,7 @@ internal sealed class StatisticsSource(SqlDialect dialect, StatisticsFilter filt
 {
     private const string DecidedInPeriod = "r.decided_at IS NOT NULL AND r.decided_at >= @from AND r.decided_at < @to";
 
-    private const string MentionsPolicy = """r.request LIKE '%"policy":{%'""";
+    private const string PolicyIndex = "approval_requests_policy_name";
 
     /// <summary>True if an index finds the selected requests without reading the others of the period.</summary>
     public bool IsNarrow => filter.IsAutomatic == false || filter.Policy is not null;
@@ -25,23 +25,11 @@ internal sealed class StatisticsSource(SqlDialect dialect, StatisticsFilter filt
         null => "",
     };
 
-    private string AndPolicy => filter.Policy is null ? "" : $" AND {ParsedPolicy} = @policy";
-
-    /// <summary>The expression of the index <c>approval_requests_policy</c>.</summary>
-    private string IndexedPolicy => dialect.Either(
-        @"(replace(r.request, '\u0000', '\ufffd')::json -> 'policy' ->> 'name') COLLATE ""C""", "json_extract(r.request, '$.policy.name')");
-
-    /// <summary>The condition of that index, for a decided request.</summary>
-    private string IsInPolicyIndex => dialect.Either(MentionsPolicy, $"{IndexedPolicy} IS NOT NULL");
-
-    /// <summary>Parses the request, which is too slow for all automatic approvals.</summary>
-    private string ParsedPolicy => dialect.Either($"CASE WHEN {MentionsPolicy} THEN {IndexedPolicy} END", IndexedPolicy);
+    private string AndPolicy => filter.Policy is null ? "" : $" AND r.policy_name = @policy";
 
     /// <summary>The query for the first policy name in the index that follows another name.</summary>
-    public string NameAfter(string name) => $"""
-        SELECT {IndexedPolicy} FROM approval_requests r
-        WHERE r.decided_at IS NOT NULL AND {IsInPolicyIndex} AND {IndexedPolicy} > {name} ORDER BY 1 LIMIT 1
-        """;
+    public static string NameAfter(string name) =>
+        $"SELECT r.policy_name FROM approval_requests r WHERE r.decided_at IS NOT NULL AND r.policy_name > {name} ORDER BY 1 LIMIT 1";
 
     /// <summary>The requests that were decided in the period.</summary>
     public string Decided()
@@ -60,8 +48,8 @@ internal sealed class StatisticsSource(SqlDialect dialect, StatisticsFilter filt
         List<(string Source, string Policy)> parts =
         [
             .. DecidedByPolicy(),
-            (Asked("r.decided_at >= @to"), ParsedPolicy),
-            ($"approval_requests r{pendingIndex} WHERE r.status = 'pending'{AndPolicy}", ParsedPolicy),
+            (Asked("r.decided_at >= @to"), "r.policy_name"),
+            ($"approval_requests r{pendingIndex} WHERE r.status = 'pending'{AndPolicy}", "r.policy_name"),
         ];
         return parts.Select(part => ($"{part.Source} AND {IsInReport}", part.Policy));
     }
@@ -70,35 +58,28 @@ internal sealed class StatisticsSource(SqlDialect dialect, StatisticsFilter filt
     private List<(string Source, string Policy)> DecidedByPolicy()
     {
         if (filter.IsAutomatic == false)
-            return [(Asked(DecidedInPeriod), ParsedPolicy)];
+            return [(Asked(DecidedInPeriod), "r.policy_name")];
         if (filter.Policy is not null)
             return [(Under("@policy"), "@policy")];
 
-        var named = $"names CROSS JOIN {Under("names.name")}";
-        var others = dialect.Either(
-            Through("approval_requests_no_policy", $"{DecidedInPeriod} AND NOT ({MentionsPolicy})"),
-            Through("approval_requests_decided", $"{DecidedInPeriod} AND r.rowid NOT IN (SELECT r.rowid FROM {named})"));
-        List<(string Source, string Policy)> parts = [(named, "names.name"), (others, "NULL")];
-        // On PostgreSQL, the policy index also has the requests in which only the context mentions a policy.
-        if (dialect == SqlDialect.Postgres)
-            parts.Add(($"approval_requests r WHERE {DecidedInPeriod} AND {MentionsPolicy} AND {IndexedPolicy} IS NULL", "NULL"));
-        return parts;
+        // PostgreSQL does not treat IS NULL as a constant, so the order must name the column.
+        var unnamed = Through(PolicyIndex, $"{DecidedInPeriod} AND r.policy_name IS NULL", orderedFirstBy: "r.policy_name, ");
+        return [($"names CROSS JOIN {Under("names.name")}", "names.name"), (unnamed, "NULL")];
     }
 
     private string Asked(string period) => Through("approval_requests_asked", $"{AutomaticSql.WasAsked} AND {period}") + AndPolicy;
 
-    private string Under(string name) =>
-        Through("approval_requests_policy", $"{DecidedInPeriod} AND {IsInPolicyIndex} AND {IndexedPolicy} = {name}");
+    private string Under(string name) => Through(PolicyIndex, $"{DecidedInPeriod} AND r.policy_name = {name}");
 
     /// <summary>
     /// Reads an index in the order of decisions. PostgreSQL cannot estimate these conditions and would scan the table. It prefers an index
     /// in the right order if it does not know the limit, so the limit is a subquery. A limit of NULL returns all rows.
     /// </summary>
-    private string Through(string index, string condition) => dialect.Either(
+    private string Through(string index, string condition, string orderedFirstBy = "") => dialect.Either(
         postgres: $"""
         LATERAL (
           SELECT r.* FROM approval_requests r WHERE {condition}
-          ORDER BY r.decided_at DESC, r.id DESC LIMIT (SELECT CAST(NULL AS bigint))) r
+          ORDER BY {orderedFirstBy}r.decided_at DESC, r.id DESC LIMIT (SELECT CAST(NULL AS bigint))) r
         WHERE true
         """,
         sqlite: $"approval_requests r INDEXED BY {index} WHERE {condition}");

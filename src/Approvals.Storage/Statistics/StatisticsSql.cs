@@ -22,8 +22,8 @@ internal sealed class StatisticsSql(SqlDialect dialect, StatisticsFilter filter)
 
     /// <summary>Returns the rows for a <see cref="ReportBuilder"/>.</summary>
     public string Report() => new StringBuilder(Template)
-        .Replace("/*firstName*/", source.NameAfter("''"))
-        .Replace("/*nextName*/", source.NameAfter("names.name"))
+        .Replace("/*firstName*/", StatisticsSource.NameAfter("''"))
+        .Replace("/*nextName*/", StatisticsSource.NameAfter("names.name"))
         .Replace("/*materialized*/", source.IsNarrow ? "MATERIALIZED" : "NOT MATERIALIZED")
         .Replace("/*selected*/", string.Join("\nUNION ALL\n", source.Created().Select(part => Selected(part.Source, part.Policy))))
         .Replace("/*matching*/", Matching())

@@ -1,4 +1,5 @@
 using System.Net;
+using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Data.Sqlite;
 
@@ -61,6 +62,7 @@ public sealed class ChangedStateTests(ChangedStateTests.SharedService shared) : 
     private async Task ExecuteAsync(string sql)
     {
         await using var connection = new SqliteConnection(shared.Database);
+        connection.WithSha256();
         await connection.OpenAsync();
         await using var command = connection.CreateCommand();
         command.CommandText = sql;

@@ -1,14 +1,11 @@
 using Approvals.Application.Holds;
 using Approvals.Application.Idempotency;
 using Approvals.Application.Journal;
-using Approvals.Application.Maintenance;
 using Approvals.Application.Reading;
 using Approvals.Application.Statistics;
 using Approvals.Domain;
 using Approvals.Domain.Reporting;
 using Approvals.Domain.Starting;
-using Approvals.Storage.Maintenance;
-using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -234,27 +231,19 @@ public abstract class OrderContract : CommandContract
     }
 
     [Fact]
-    public async Task Rows_that_an_older_version_created_or_erased_are_corrected_in_the_background()
+    public async Task Newest_start_that_an_older_version_wrote_breaks_the_tie()
     {
-        var rebuild = Services.GetServices<IRebuild>().OfType<GroupPlaceRebuild>().Single();
-        var erased = await ApprovedAsync();
-        await RunAsync(erased, new ApprovalCommand.Erase(Some.Operator, "Requested"));
-        var earlier = await ApprovedAsync();
-        var own = await PendingAsync();
-        await ApprovedAsync($"job-{new string('a', 64)}");
-        await ApprovedAsync(concurrency: null);
-        var keys = await PlacedKeysAsync();
-        (await rebuild.PendingAsync(default)).ShouldBeNull();
-        await Database.QueryAsync("UPDATE approval_requests SET group_key = NULL, order_at = NULL");
-        await Database.QueryAsync(
-            $"UPDATE approval_requests SET group_key = 'kept', order_at = created_at WHERE id = {Database.Literal(erased)}");
-        (await rebuild.PendingAsync(default)).ShouldNotBeNull();
+        var place = (await NowAsync()).AddHours(1).ToUnixTimeMilliseconds();
+        var ids = new List<Guid>();
+        for (var i = 0; i < 3; i++)
+            ids.Add((await RunAsync(await PendingAsync(orderTimeMs: place), Some.Approve(Some.Ann))).Id);
+        await RunAsync(ids[0], StartOf("a"));
 
-        (await rebuild.AdvanceUntilStoppedAsync()).ShouldBe(RebuildStep.Complete);
+        await Database.QueryAsync($"UPDATE start_groups SET revision = revision + 1, state = replace(state, '{ids[0]}', '{ids[2]}')");
 
-        (await rebuild.PendingAsync(default)).ShouldBeNull();
-        (await PlacedKeysAsync()).ShouldBe(keys);
-        (await EarlierAsync(own)).ShouldBe([earlier]);
+        var filter = new HistoryFilter { Cause = Cause.Superseded, Limit = 10 };
+        var superseded = await Services.GetRequiredService<IApprovalReader>().HistoryAsync(Some.Operator, filter, default);
+        superseded.Items.Select(item => item.Id).ShouldBe([ids[1]]);
     }
 
     private async Task<IReadOnlyList<string?>> PlacedKeysAsync()

@@ -52,7 +52,7 @@ public sealed class PostgresUpgradeTests : JournalContract
         var steps = await plan.ReadAsync(default);
         steps[0].Name.ShouldBe("replica identity of approval_search_version");
         steps.Where(step => step.IsRebuild).Select(step => step.Name)
-            .ShouldBe(["revocation index", "history index", "concurrency index", "search index"]);
+            .ShouldBe(["revocation index", "history index", "index layout", "search index"]);
 
         await Schema.PrepareAsync(default);
         await Services.FinishRebuildsAsync();
@@ -118,7 +118,9 @@ public sealed class PostgresUpgradeTests : JournalContract
 
         await Schema.PrepareAsync(default);
 
-        (await Database.QueryAsync(Indexes)).Select(row => row[0]).ShouldBe(ofRelease);
+        var built = (await Database.QueryAsync(Indexes)).Select(row => row[0]).Except(ofRelease);
+        built.Select(definition => ((string)definition!).Split(' ')[2])
+            .ShouldBe(IndexChanges.AddedIn(SqlDialect.Postgres).Select(index => index.Name), ignoreOrder: true);
         ofRelease.Count.ShouldBeLessThan(ofNewDatabase.Count);
         var byPeople = new HistoryFilter { Limit = 10, IsAutomatic = false };
         (await Services.GetRequiredService<IApprovalReader>().HistoryAsync(Some.Ann, byPeople, default)).Items.ShouldHaveSingleItem();

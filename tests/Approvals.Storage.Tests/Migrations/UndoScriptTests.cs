@@ -12,7 +12,9 @@ public sealed partial class UndoScriptTests
         "access_versions", "compatible_from", "schema_version", "directory_position", "directory_deletions", "directory_members", "run", "host", "questions_per_hour", "calls_per_hour",
         "completed_setup", "sign_in_attempts", "frontier", "search_rebuild", "policy_notice_plans", "policy_notice_reads", "admin_settings",
         "notification_reads", "secret_settings", "is_issuer_verified", "server_availability", "passkey_challenges", "server_heartbeat",
-        "database_origin", "retention_progress", "group_key", "order_at", "schedule_id",
+        "database_origin", "retention_progress", "group_key", "order_at", "schedule_id", "newest_id", "filled_revision", "column_fill",
+        "context_key", "files_key", "policy_name", "job_id", "initiator", "concurrency", "valid_for_ms", "window_end", "is_administration",
+        "excludes_reset_accounts", "rewrites",
     ];
 
     [Fact]

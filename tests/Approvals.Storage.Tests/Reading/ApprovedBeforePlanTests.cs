@@ -31,9 +31,9 @@ public sealed class ApprovedBeforePlanTests
         await using var connection = new NpgsqlConnection(database.ConnectionString);
 
         var plan = string.Join('\n', await connection.QueryAsync<string>(
-            "EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF) " + ApprovalReader.ApprovedBeforeSql(SqlDialect.Postgres), new { workflowId = "deploy", jobId, Id = Guid.AllBitsSet }));
+            "EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF) " + ApprovalReader.ApprovedBeforeSql(), new { workflowId = "deploy", jobId, Id = Guid.AllBitsSet }));
 
-        plan.ShouldContain($"Index Scan Backward using approval_requests_approved on approval_requests r (actual rows={IEarlierApprovals.SearchDepth} ");
+        plan.ShouldContain($"Index Scan Backward using approval_requests_job on approval_requests r (actual rows={IEarlierApprovals.SearchDepth} ");
         plan.ShouldNotContain("Filter");
         plan.ShouldNotContain("Sort");
     }
@@ -46,10 +46,10 @@ public sealed class ApprovedBeforePlanTests
         await using var connection = new NpgsqlConnection(database.ConnectionString);
 
         var plan = string.Join('\n', await connection.QueryAsync<string>(
-            "EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF) " + ApprovalReader.ApprovedBeforeInGroupSql(SqlDialect.Postgres),
+            "EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF) " + ApprovalReader.ApprovedBeforeInGroupSql(),
             new { workflowId = "deploy", jobId = "production", Id = Guid.AllBitsSet, concurrency = "nobody's" }));
 
-        plan.ShouldMatch("Index Scan Backward using approval_requests_approved on approval_requests r \\(actual rows=1[0-9][0-9] |actual rows=200");
+        plan.ShouldMatch("Index Scan Backward using approval_requests_job on approval_requests r \\(actual rows=1[0-9][0-9] |actual rows=200");
     }
 
     [Fact]
@@ -61,8 +61,8 @@ public sealed class ApprovedBeforePlanTests
         await connection.OpenAsync();
 
         var plan = await connection.QueryAsync(
-            "EXPLAIN QUERY PLAN " + ApprovalReader.ApprovedBeforeSql(SqlDialect.Sqlite), new { workflowId = "deploy", jobId = "", Id = Guid.AllBitsSet }, row => row.GetString(3), default);
+            "EXPLAIN QUERY PLAN " + ApprovalReader.ApprovedBeforeSql(), new { workflowId = "deploy", jobId = "", Id = Guid.AllBitsSet }, row => row.GetString(3), default);
 
-        plan.ShouldBe(["SEARCH r USING INDEX approval_requests_approved (workflow_id=? AND <expr>=? AND id<?)"]);
+        plan.ShouldBe(["SEARCH r USING INDEX approval_requests_job (workflow_id=? AND <expr>=? AND id<?)"]);
     }
 }

@@ -1,4 +1,3 @@
-using Approvals.Storage.Maintenance;
 using Approvals.Storage.Starting;
 using Approvals.Storage.Tests.Support;
 using Dapper;
@@ -14,10 +13,10 @@ public sealed class GroupPlanTests
     private const string Seed = """
         INSERT INTO approval_requests (
           id, requester, priority, allow_self_approval, created_at, title, request, version, stage, escalation_level, status, updated_at,
-          decided_at, state, head_hash, group_key, order_at)
+          decided_at, state, head_hash, context_key, group_key, order_at)
         SELECT md5(i::text)::uuid, 'service:ci', 1, false, now() - i * interval '1 minute', 'Deploy', '{"concurrency":"a"}', 1, 0, 0,
           CASE WHEN i % 100 = 0 THEN 'pending' ELSE 'approved' END, now(), CASE WHEN i % 100 <> 0 THEN now() END, '{}', '',
-          (i % 10)::text, now() - i * interval '1 minute'
+          '', (i % 10)::text, now() - i * interval '1 minute'
         FROM generate_series(1, 20000) i;
         ANALYZE;
         """;
@@ -28,24 +27,22 @@ public sealed class GroupPlanTests
         new { Key = "0", since = DateTimeOffset.UnixEpoch, orderAt = Future, CreatedAt = Future, Id = Guid.AllBitsSet };
 
     [Fact]
-    public async Task Postgres_reads_only_the_indexes_of_migration_0057()
+    public async Task Postgres_reads_only_the_index_of_the_groups()
     {
         await using var database = await PostgresDatabaseOf.NewAsync();
         await database.QueryAsync(Seed);
         await using var connection = new NpgsqlConnection(database.ConnectionString);
 
         var earlier = await PlanAsync(StartGroups.EarlierSql(SqlDialect.Postgres));
-        var outdated = await PlanAsync(GroupPlaceRebuild.OutdatedSql(SqlDialect.Postgres, "id", 1));
 
         earlier.Split("approval_requests_group").Length.ShouldBe(3, earlier);
         earlier.ShouldNotContain("Seq Scan on approval_requests");
-        outdated.ShouldContain("approval_requests_outdated_place");
 
         async Task<string> PlanAsync(string sql) => string.Join('\n', await connection.QueryAsync<string>($"EXPLAIN {sql}", Newest));
     }
 
     [Fact]
-    public async Task Sqlite_reads_only_the_indexes_of_migration_0057()
+    public async Task Sqlite_reads_only_the_index_of_the_groups()
     {
         await using var database = new SqliteFile();
         await using var services = await database.OpenAsync();
@@ -54,10 +51,8 @@ public sealed class GroupPlanTests
         await connection.OpenAsync();
 
         var earlier = await PlanAsync(StartGroups.EarlierSql(SqlDialect.Sqlite));
-        var outdated = await PlanAsync(GroupPlaceRebuild.OutdatedSql(SqlDialect.Sqlite, "id, request", 1));
 
         earlier.Split("approval_requests_group (group_key=? AND status=? AND order_at>?").Length.ShouldBe(3, earlier);
-        outdated.ShouldContain("approval_requests_outdated_place");
 
         async Task<string> PlanAsync(string sql) =>
             string.Join('\n', await connection.QueryAsync($"EXPLAIN QUERY PLAN {sql}", Newest, row => row.GetString(3), default));

@@ -15,7 +15,7 @@ internal sealed class GrowingHistory(Database database) : IAsyncDisposable
     public const int Seconds = 30_000;
 
     private readonly DbConnection connection = database is SqliteFile file
-        ? new SqliteConnection($"Data Source={file.Path};Pooling=False")
+        ? new SqliteConnection($"Data Source={file.Path};Pooling=False").WithSha256()
         : new NpgsqlConnection(((PostgresDatabaseOf)database).ConnectionString + ";Pooling=false");
 
     public DbConnection Connection => connection;

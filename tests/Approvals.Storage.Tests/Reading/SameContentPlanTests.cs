@@ -22,7 +22,8 @@ public sealed class SameContentPlanTests
 
     private static readonly object Values = new
     {
-        content = """{"contextHash":"sha256:0123456789abcdef","context":{"commandFiles":[]}}""",
+        contextKey = "0123456789abcdef",
+        filesKey = "fedcba9876543210",
         requester = "user:ci",
         workflowId = "",
     };
@@ -54,7 +55,7 @@ public sealed class SameContentPlanTests
     /// <summary>Each index is read once for approvals, and once for rejections.</summary>
     private static void ShouldUseIndexes(List<string> plan)
     {
-        foreach (var index in (string[])["approval_requests_context", "approval_requests_files"])
+        foreach (var index in (string[])["approval_requests_context_key", "approval_requests_files_key"])
             plan.Count(step => step.Contains(index, StringComparison.Ordinal)).ShouldBe(2, string.Join('\n', plan));
     }
 }

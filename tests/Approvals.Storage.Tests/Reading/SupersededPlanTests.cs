@@ -31,7 +31,7 @@ public sealed class SupersededPlanTests
 
         var plan = string.Join('\n', await connection.QueryAsync<string>("EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF) " + SupersededRequests.Sql(SqlDialect.Postgres), Newest));
 
-        plan.Split("approval_requests_concurrency").Length.ShouldBe(3, plan);
+        plan.Split("approval_requests_same_concurrency").Length.ShouldBe(3, plan);
         plan.ShouldNotContain("Seq Scan");
         plan.ShouldNotContain("Rows Removed");
     }
@@ -46,6 +46,6 @@ public sealed class SupersededPlanTests
 
         var plan = await connection.QueryAsync("EXPLAIN QUERY PLAN " + SupersededRequests.Sql(SqlDialect.Sqlite), Newest, row => row.GetString(3), default);
 
-        plan.Count(step => step.StartsWith("SEARCH r USING INDEX approval_requests_concurrency (requester=? AND <expr>=? AND status=?", StringComparison.Ordinal)).ShouldBe(2, string.Join('\n', plan));
+        plan.Count(step => step.StartsWith("SEARCH r USING INDEX approval_requests_same_concurrency (requester=? AND concurrency=? AND status=?", StringComparison.Ordinal)).ShouldBe(2, string.Join('\n', plan));
     }
 }

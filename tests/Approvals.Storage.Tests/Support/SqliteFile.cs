@@ -34,7 +34,7 @@ public sealed class SqliteFile : Database
     public override async Task<IReadOnlyList<IReadOnlyList<object?>>> QueryAsync(string sql)
     {
         await using var connection = new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = Path, Pooling = false }.ConnectionString);
-        await connection.OpenAsync();
+        await connection.WithSha256().OpenAsync();
         await using var command = connection.CreateCommand();
 #pragma warning disable CA2100 // The tests write the SQL themselves, so it has no text from outside.
         command.CommandText = sql;

@@ -48,6 +48,8 @@ internal sealed class DatabaseUpgrade(IServiceProvider services, CommandContext 
         var growth = $"grows with the data in {string.Join(", ", step.GrowsWith)}";
         return step switch
         {
+            { IsResumable: true } => $"{step.Name} would be filled ({growth}; does not block writes, but delays readiness)",
+            { IsRebuild: true, GrowsWith.Count: 0 } => $"{step.Name} would be rebuilt (does not block writes or startup)",
             { IsRebuild: true } => $"{step.Name} would be rebuilt ({growth}; does not block writes or startup)",
             { GrowsWith.Count: > 0 } => $"{step.Name} would be applied ({growth}; can block writes)",
             _ => $"{step.Name} would be applied",

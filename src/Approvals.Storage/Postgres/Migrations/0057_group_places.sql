@@ -1,8 +1,18 @@
--- The place of each request in its concurrency group. Version 0.6.0 ignores the columns, and can still start.
--- The server builds their indexes, and fills them for the rows of older versions, in the background (GroupPlaceRebuild).
-ALTER TABLE approval_requests
-  ADD COLUMN group_key text COLLATE "C", -- the key in start_groups; null if the request is in no group
-  ADD COLUMN order_at timestamptz; -- the time that orders the requests of a group; null without a concurrency
+-- The newest started request of each concurrency group. Version 0.6.0 ignores the columns, and can still start.
+-- Migration 0059 has the columns of the requests, so that no migration locks both tables.
+ALTER TABLE start_groups
+  ADD COLUMN newest_id uuid,
+  ADD COLUMN filled_revision bigint; -- the revision for which newest_id was written
+
+CREATE FUNCTION fill_group_columns() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  NEW.newest_id := replace(NEW.state, '\u0000', '\ufffd')::json #>> '{newest,id}';
+  NEW.filled_revision := NEW.revision;
+  RETURN NEW;
+END $$;
+
+CREATE TRIGGER start_groups_fill BEFORE INSERT OR UPDATE ON start_groups FOR EACH ROW
+  WHEN (NEW.state IS NOT NULL AND NEW.filled_revision IS DISTINCT FROM NEW.revision) EXECUTE FUNCTION fill_group_columns();
 
 -- Versions before 0.6.0 refuse to start on this schema.
 UPDATE schema_migrations SET compatible_from = 56 WHERE version = 57;

@@ -1,5 +1,5 @@
 -- Loses nothing.
-DROP INDEX approval_requests_group;
-DROP INDEX approval_requests_outdated_place;
-ALTER TABLE approval_requests DROP COLUMN group_key;
-ALTER TABLE approval_requests DROP COLUMN order_at;
+DROP TRIGGER start_groups_fill;
+DROP TRIGGER start_groups_fill_new;
+ALTER TABLE start_groups DROP COLUMN newest_id;
+ALTER TABLE start_groups DROP COLUMN filled_revision;
