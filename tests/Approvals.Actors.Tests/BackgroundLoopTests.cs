@@ -17,6 +17,24 @@ public sealed class BackgroundLoopTests
     public BackgroundLoopTests() => loop = new BackgroundLoop(time, log);
 
     [Fact]
+    public async Task Work_starts_only_after_the_schema_is_prepared()
+    {
+        var (schema, runs) = (new SchemaGate(), 0);
+        var gated = new BackgroundLoop(time, log, schema);
+        using var stop = new CancellationTokenSource();
+        var stopped = gated.RunAsync("stopped", _ => Task.FromResult(++runs), stop.Token);
+        var waiting = gated.RunAsync("waiting", _ => Task.FromResult(++runs), CancellationToken.None);
+
+        await stop.CancelAsync();
+        await stopped;
+        runs.ShouldBe(0);
+
+        schema.Open();
+        await waiting;
+        runs.ShouldBe(1);
+    }
+
+    [Fact]
     public async Task Failed_work_is_restarted_until_it_completes()
     {
         var runs = 0;

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Approvals.Actors.Cluster;
+using Approvals.Application;
 using Approvals.Application.Changes;
 using Approvals.Application.Health;
 using Approvals.Application.Holds;

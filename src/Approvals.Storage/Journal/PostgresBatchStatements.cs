@@ -86,7 +86,7 @@ internal sealed class PostgresBatchStatements
     private readonly BatchStatement standby = new("Postgres.standby", _ => { }, judges: false);
 
     /// <summary>In the order in which they run. Checks run first, because they need the state before the batch.</summary>
-    public IReadOnlyList<BatchStatement> All => [check, lockGroups, append, amend, rewrite, create, standby, ready];
+    public IReadOnlyList<BatchStatement> All => [check, lockGroups, append, amend, create, standby, ready, rewrite];
 
     /// <summary>Distributes a batch in the one order in which every node locks: appends by id, then creates by key. So two nodes never cause a deadlock.</summary>
     public void Fill(IReadOnlyList<PendingEntry> batch)

@@ -26,6 +26,8 @@ public sealed class UpgradeTests : IDisposable
 
         planned.ShouldContain("0033_audit_frontier would be applied\n");
         planned.ShouldContain("0034_routing would be applied (grows with the data in approval_requests; can block writes)\n");
+        planned.ShouldContain(
+            "request columns would be filled (grows with the data in approval_requests; does not block writes, but delays readiness)\n");
         planned.ShouldEndWith(
             "search index would be rebuilt (grows with the data in approval_requests; does not block writes or startup)\n");
         (await MigrateAsync()).ShouldEndWith("search index rebuilt\n");

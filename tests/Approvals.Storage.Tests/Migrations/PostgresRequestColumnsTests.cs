@@ -56,6 +56,7 @@ public sealed class PostgresRequestColumnsTests : RequestColumnsContract
     [InlineData("[]")]
     [InlineData("{\"validForMs\":\"soon\"}")]
     [InlineData("not JSON")]
+    [InlineData("{\"title\":\"\\ud800\"}")]
     public async Task Damaged_request_gets_empty_columns(string request)
     {
         await ApprovedAsync();

@@ -42,8 +42,6 @@ public abstract class RequestColumnsContract : CommandContract
         """{"commandFiles":null}""",
     ];
 
-    private static readonly string[] Claims = ["{}", """{"high":"\ud800","low":"\udc00x","reversed":"\uDC00\uD800"}"""];
-
     protected ISchema Schema => Services.GetRequiredService<ISchema>();
 
     /// <summary>Makes the triggers fail if their bodies run.</summary>
@@ -150,7 +148,7 @@ public abstract class RequestColumnsContract : CommandContract
             SharesConcurrency = OneOf(true, false),
             Policy = OneOf(null, new PolicyReference("deploy", 3)),
             Initiator = OneOf(null, Ida, Principal.User("zoë")),
-            Workload = OneOf(null, new Workload("github", new RawJson(OneOf(Claims)), "run")),
+            Description = OneOf(null, "\0", @"\ud800 \u0000"),
             OrderTimeMs = OneOf<long?>(null, now.ToUnixTimeMilliseconds() + random.Next(1_000_000)),
             ValidForMs = OneOf<long?>(null, 1, 315_360_000_000),
             WindowEnd = OneOf<DateTimeOffset?>(null, now.AddDays(1).AddTicks(random.Next()).ToOffset(TimeSpan.FromHours(2))),

@@ -45,6 +45,9 @@ public sealed class PostgresStatementTests
         Needed([CommandSteps.Check(created[0].After)]).ShouldBe([0, 5]);
         Needed([CommandSteps.Next(Voted(created[0]), Now, Some.Retract(Some.Ann)), votes[1]]).ShouldBe([2, 3]);
         statements.All[3].Entries.ShouldHaveSingleItem().Entry.Id.ShouldBe(created[0].Id);
+
+        var cancelled = CommandSteps.Next(created[0].After, Now, Some.Cancel()).After;
+        Needed([CommandSteps.Next(cancelled, Now, new ApprovalCommand.Erase(Some.Operator, "Requested"))]).ShouldBe([2, 3, 7]);
     }
 
     private static Approval Voted(JournalEntry create) => CommandSteps.Next(create.After, Now, Some.Approve(Some.Ann)).After;

@@ -56,7 +56,9 @@ public sealed class PostgresTextOrderTests : IAsyncLifetime
         var before = await ColumnsAsync();
         before.ShouldContain("requester");
         await schema.PrepareAsync(default);
-        (await ColumnsAsync()).ShouldBe(before);
+        var all = await database.QueryAsync(
+            "SELECT column_name::text FROM information_schema.columns WHERE table_name = 'approval_requests'");
+        (await ColumnsAsync()).ShouldBe(all.Select(row => (string)row[0]!), ignoreOrder: true);
 
         async Task<IReadOnlyList<string>> ColumnsAsync() =>
             [.. (await database.QueryAsync("SELECT attname::text FROM pg_stats WHERE tablename = 'approval_requests' ORDER BY attname")).Select(row => (string)row[0]!)];

@@ -18,16 +18,10 @@ ALTER TABLE approval_requests
 -- RequestColumns computes the same values in the server.
 CREATE FUNCTION fill_request_columns() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
-  -- PostgreSQL cannot turn these escapes into text: zero, and surrogates without a partner.
-  unreadable CONSTANT text := '\\u0000|\\ud[89ab]..(?!\\ud[c-f])|(?<!\\ud[89ab]..)\\ud[c-f]..';
-  -- After this replacement, every backslash starts an escape.
-  document text := replace(NEW.request, '\\', '\u005c');
+  -- PostgreSQL cannot turn \u0000 into text. After the first replacement, every backslash starts an escape.
+  document text := replace(replace(NEW.request, '\\', '\u005c'), '\u0000', '\ufffd');
   r record;
 BEGIN
-  IF document ~* '\\u(0000|d)' THEN
-    document := regexp_replace(document, unreadable, '\\ufffd', 'gi');
-  END IF;
-
   -- The second attempt has no values, so that a damaged request cannot stop a write or the upgrade.
   FOREACH document IN ARRAY ARRAY[document, '{}'] LOOP
     BEGIN
