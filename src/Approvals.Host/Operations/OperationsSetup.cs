@@ -1,5 +1,6 @@
 using System.Globalization;
 using Approvals.Actors.Cluster;
+using Approvals.Application;
 using Approvals.Application.Changes;
 using Approvals.Application.Health;
 using Approvals.Application.Holds;
@@ -26,6 +27,7 @@ public static class OperationsSetup
         builder.Services.AddTelemetry(settings);
         builder.Services.AddSingleton<DrainState>();
         builder.Services.AddHealthChecks();
+        builder.Services.AddSingleton<SchemaGate>();
         builder.Services.AddSingleton<Readiness>();
         builder.Services.AddSingleton(new AccessSettings(builder.Configuration));
         builder.Services.AddSingleton(LoggedSettings.Read(builder.Configuration, settings.Auth));
