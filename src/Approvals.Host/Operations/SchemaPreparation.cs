@@ -54,7 +54,9 @@ public sealed class SchemaPreparation(
         }
         catch (TimeoutException) when (!first.IsCompleted)
         {
-            log.LogWarning("The database schema is not ready after {Seconds} s. The node answers only health checks until the schema is up to date", FirstAttempt.TotalSeconds);
+            log.LogWarning(
+                "The database schema is not ready after {Seconds} s. The node answers only health checks until the schema is up to date",
+                FirstAttempt.TotalSeconds);
         }
         catch (Exception fault) when (!cancellationToken.IsCancellationRequested && IsTransient(fault))
         {

@@ -202,7 +202,7 @@ internal sealed class ReadModelTables(SqlDialect dialect)
     }
 
     /// <summary>A check leaves out what a background rebuild has yet to write, because that is no fault.</summary>
-    private async Task<IReadOnlyList<EntryTable>> CheckedTablesAsync(DbConnection connection, CancellationToken token)
+    private static async Task<IReadOnlyList<EntryTable>> CheckedTablesAsync(DbConnection connection, CancellationToken token)
     {
         List<EntryTable> tables = [.. All];
         if (await SearchIndexState.IsIncompleteAsync(connection, token))

@@ -27,8 +27,8 @@ internal sealed partial class PersonalDataStore(SqlDatabase database, IPreferenc
 
     /// <summary>
     /// The texts of some approvals that contain a spelling of the name, each with its place: state, list or event type. The server searches
-    /// the request and the state itself. Principals and destinations are read as JSON strings, because <see cref="PersonMentions"/> searches
-    /// JSON. The events of earlier erasures stay, so they are left out.
+    /// the request and the state itself. Principals and destinations are read as JSON strings, because <see cref="PersonMentions"/>
+    /// searches JSON. The events of earlier erasures stay, so they are left out.
     /// </summary>
     private string TextsSql => $"""
         SELECT id, place, text FROM (

@@ -226,8 +226,9 @@ internal static class ApprovalLists
     /// <summary>A user who creates a request is its initiator, although the request stores none.</summary>
     private static void MatchInitiator(SqlConditions conditions, ReaderNames names, Principal? initiator)
     {
+        const string Starter = "coalesce(r.initiator, CASE WHEN r.requester LIKE 'user:%' THEN r.requester END)";
         if (initiator is not null)
-            conditions.And($"coalesce(r.initiator, CASE WHEN r.requester LIKE 'user:%' THEN r.requester END) {names.IsPerson(initiator, "initiator")}");
+            conditions.And($"{Starter} {names.IsPerson(initiator, "initiator")}");
     }
 
     /// <summary>The principals in <c>approval_assignees</c> that include the reader; none for a reader without an inbox.</summary>

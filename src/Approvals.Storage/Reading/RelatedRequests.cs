@@ -59,7 +59,8 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
 
     public async Task<Approval.Decided?> FindPredecessorAsync(Approval approval, CancellationToken cancellationToken) =>
         await database.Lists.QuerySingleOrDefaultAsync(
-            $"{SelectWhole} WHERE r.id = ({CollectedDecisions.PredecessorSql})", new { approval.Id }, Read, cancellationToken) as Approval.Decided;
+            $"{SelectWhole} WHERE r.id = ({CollectedDecisions.PredecessorSql})",
+            new { approval.Id }, Read, cancellationToken) as Approval.Decided;
 
     public async Task<bool> HasStarterLeftAsync(Approval approval, CancellationToken cancellationToken) =>
         approval.Request.StartedBy is { } starter && await database.Lists.QuerySingleOrDefaultAsync(

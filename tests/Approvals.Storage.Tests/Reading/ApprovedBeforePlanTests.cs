@@ -31,9 +31,11 @@ public sealed class ApprovedBeforePlanTests
         await using var connection = new NpgsqlConnection(database.ConnectionString);
 
         var plan = string.Join('\n', await connection.QueryAsync<string>(
-            "EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF) " + ApprovalReader.ApprovedBeforeSql(), new { workflowId = "deploy", jobId, Id = Guid.AllBitsSet }));
+            "EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF) " + ApprovalReader.ApprovedBeforeSql(),
+            new { workflowId = "deploy", jobId, Id = Guid.AllBitsSet }));
 
-        plan.ShouldContain($"Index Scan Backward using approval_requests_job on approval_requests r (actual rows={IEarlierApprovals.SearchDepth} ");
+        plan.ShouldContain(
+            $"Index Scan Backward using approval_requests_job on approval_requests r (actual rows={IEarlierApprovals.SearchDepth} ");
         plan.ShouldNotContain("Filter");
         plan.ShouldNotContain("Sort");
     }
@@ -49,7 +51,8 @@ public sealed class ApprovedBeforePlanTests
             "EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF) " + ApprovalReader.ApprovedBeforeInGroupSql(),
             new { workflowId = "deploy", jobId = "production", Id = Guid.AllBitsSet, concurrency = "nobody's" }));
 
-        plan.ShouldMatch("Index Scan Backward using approval_requests_job on approval_requests r \\(actual rows=1[0-9][0-9] |actual rows=200");
+        plan.ShouldMatch(
+            "Index Scan Backward using approval_requests_job on approval_requests r \\(actual rows=1[0-9][0-9] |actual rows=200");
     }
 
     [Fact]
@@ -61,7 +64,8 @@ public sealed class ApprovedBeforePlanTests
         await connection.OpenAsync();
 
         var plan = await connection.QueryAsync(
-            "EXPLAIN QUERY PLAN " + ApprovalReader.ApprovedBeforeSql(), new { workflowId = "deploy", jobId = "", Id = Guid.AllBitsSet }, row => row.GetString(3), default);
+            "EXPLAIN QUERY PLAN " + ApprovalReader.ApprovedBeforeSql(),
+            new { workflowId = "deploy", jobId = "", Id = Guid.AllBitsSet }, row => row.GetString(3), default);
 
         plan.ShouldBe(["SEARCH r USING INDEX approval_requests_job (workflow_id=? AND <expr>=? AND id<?)"]);
     }

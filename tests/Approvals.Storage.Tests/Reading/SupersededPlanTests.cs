@@ -46,6 +46,7 @@ public sealed class SupersededPlanTests
 
         var plan = await connection.QueryAsync("EXPLAIN QUERY PLAN " + SupersededRequests.Sql(SqlDialect.Sqlite), Newest, row => row.GetString(3), default);
 
-        plan.Count(step => step.StartsWith("SEARCH r USING INDEX approval_requests_same_concurrency (requester=? AND concurrency=? AND status=?", StringComparison.Ordinal)).ShouldBe(2, string.Join('\n', plan));
+        const string Search = "SEARCH r USING INDEX approval_requests_same_concurrency (requester=? AND concurrency=? AND status=?";
+        plan.Count(step => step.StartsWith(Search, StringComparison.Ordinal)).ShouldBe(2, string.Join('\n', plan));
     }
 }
