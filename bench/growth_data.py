@@ -90,7 +90,16 @@ def copy_statement(database: Sqlite | Postgres, table: str) -> str:
 
 def add_copies(
         database: Sqlite | Postgres, count: int, automatic: bool) -> None:
-    """Spreads copies of one kind of request evenly over the period."""
+    """Copies one kind of request."""
+    kind = f"""id IN (SELECT approval_id FROM approval_audit_log)
+        AND cause {"=" if automatic else "<>"} 'auto'"""
+    copy_requests(database, count, kind, ORIGINALS)
+
+
+def copy_requests(
+        database: Sqlite | Postgres, count: int, condition: str,
+        originals: int) -> None:
+    """Spreads copies evenly over the period, cycling in the order of ids."""
     is_sqlite = isinstance(database, Sqlite)
     created = "created_at" if is_sqlite else (
         "CAST(extract(epoch FROM created_at) * 1000 AS bigint)")
@@ -103,9 +112,7 @@ def add_copies(
         CREATE TEMP TABLE originals AS
         SELECT id, {created} AS created,
           row_number() OVER (ORDER BY id) - 1 AS number
-        FROM approval_requests
-        WHERE id IN (SELECT approval_id FROM approval_audit_log)
-          AND cause {"=" if automatic else "<>"} 'auto';
+        FROM approval_requests WHERE {condition};
         CREATE TEMP TABLE copies AS
         WITH RECURSIVE numbers (n) AS (
           SELECT CAST(0 AS bigint)
@@ -113,7 +120,7 @@ def add_copies(
         times AS (
           SELECT n, {START_MS} + n * {PERIOD_MS} / {count} AS at FROM numbers)
         SELECT o.id AS original, {new_id} AS id, at - o.created AS shift
-        FROM times CROSS JOIN originals o WHERE o.number = n % {ORIGINALS}
+        FROM times CROSS JOIN originals o WHERE o.number = n % {originals}
         ORDER BY n;"""
     tables = [*TABLES, "approval_tags"] if is_sqlite else TABLES
     script += "".join(copy_statement(database, table) for table in tables)

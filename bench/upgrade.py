@@ -175,27 +175,34 @@ class Postgres:
         self.run("pg_ctl", "-m", "immediate", "stop")
 
 
+def environment(database: Sqlite | Postgres) -> dict[str, str]:
+    return os.environ | {
+        "Database__Provider": database.name,
+        "Database__ConnectionString": database.connection_string,
+        "Auth__Jwt__SigningKey": SIGNING_KEY,
+        "RateLimits__PermitsPerMinute": "10000000",
+        "Cluster__DrainDelay": "0",
+    }
+
+
 class Server:
     def __init__(
             self, assembly: str, database: Sqlite | Postgres,
             folder: pathlib.Path, cleanup: contextlib.ExitStack,
-            other_urls: Sequence[str] = ()) -> None:
+            other_urls: Sequence[str] = (), waits: bool = True) -> None:
         self.port = free_port()
         self.log = folder / f"{self.port}.log"
-        settings = {
-            "Database__Provider": database.name,
-            "Database__ConnectionString": database.connection_string,
-            "Auth__Jwt__SigningKey": SIGNING_KEY,
-            "RateLimits__PermitsPerMinute": "10000000",
-            "Cluster__DrainDelay": "0",
-        }
         self.started = time.monotonic()
         with self.log.open("w") as log:
             self.process = subprocess.Popen(
                 ["dotnet", os.path.abspath(assembly), "--urls",
                  ";".join([f"http://127.0.0.1:{self.port}", *other_urls])],
-                cwd=folder, env=os.environ | settings, stdout=log, stderr=log)
+                cwd=folder, env=environment(database), stdout=log, stderr=log)
         cleanup.callback(self.kill)
+        if waits:
+            self.wait_until_ready()
+
+    def wait_until_ready(self) -> None:
         until(self.is_ready, pause=0.05)
         self.ready_after = time.monotonic() - self.started
 
@@ -209,9 +216,9 @@ class Server:
     def send(
             self, method: str, path: str, body: object = None,
             user: str = "ci@example.com", key: str = "",
-            groups: Sequence[str] = ()) -> tuple[int, Any]:
+            groups: Sequence[str] = (), api_key: str = "") -> tuple[int, Any]:
         headers = {
-            "Authorization": f"Bearer {token(user, groups)}",
+            "Authorization": f"Bearer {api_key or token(user, groups)}",
             "Content-Type": "application/json",
             "Idempotency-Key": key or uuid.uuid4().hex,
         }
