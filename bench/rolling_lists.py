@@ -180,7 +180,9 @@ class Checker:
             if policy is None:
                 found[None] = answer["total"] - sum(
                     found.get(name, 0) for name in POLICIES)
-            for name in [policy] if policy else names:
+            for name in names:
+                if policy and name != policy:
+                    continue
                 total = found.get(name, 0)
                 if not least[name] <= total <= most[name] + unanswered:
                     self.report(
