@@ -41,7 +41,10 @@ internal sealed class DatabaseCostMeter(string connectionString) : IAsyncDisposa
           END IF;
           FOR target IN
             SELECT c.relname, coalesce(pg_get_expr(i.indpred, i.indrelid), 'true') AS predicate,
-              CASE m.amname WHEN 'gin' THEN format('greatest(cost.keys(%s), 1)', pg_get_indexdef(c.oid, 1, false)) ELSE '1' END AS keys
+              CASE m.amname
+                WHEN 'gin' THEN format('greatest(cost.keys(%s), 1)', pg_get_indexdef(c.oid, 1, false))
+                WHEN 'brin' THEN '0' -- It summarizes pages, and has no entry for a row.
+                ELSE '1' END AS keys
             FROM pg_index i JOIN pg_class c ON c.oid = i.indexrelid JOIN pg_am m ON m.oid = c.relam WHERE i.indrelid = TG_RELID
           LOOP
             EXECUTE format('SELECT %s FROM (SELECT ($1).*) written WHERE %s', target.keys, target.predicate) INTO entries USING NEW;
