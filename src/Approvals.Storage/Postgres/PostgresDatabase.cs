@@ -25,14 +25,17 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
         .With("extra_float_digits", 1)
         .With("TimeZone", "UTC");
 
-    private static readonly SessionSettings NoLimits = Promises
+    // Compiling a plan takes at least 10 ms. PostgreSQL compiles by estimated cost, so it would do that even for a poll that finds no rows.
+    private static readonly SessionSettings Common = Promises.With("jit", "off");
+
+    private static readonly SessionSettings NoLimits = Common
         .With("statement_timeout", 0)
         .With("lock_timeout", 0)
         .With("idle_in_transaction_session_timeout", 0);
 
     // The server enforces these limits even when a client hangs: no lock remains, and no open transaction holds back the low-water mark of the event
     // stream. It asks a silent client every 2 s whether it is there, because by default a question that is lost is repeated after 75 s.
-    private static SessionSettings ServerLimits(int factor) => WithTimeouts(Promises, factor)
+    private static SessionSettings ServerLimits(int factor) => WithTimeouts(Common, factor)
         .With("tcp_keepalives_idle", 10)
         .With("tcp_keepalives_interval", 2)
         // The setting of a role could hide the warning that StandbyMonitor needs.
@@ -51,7 +54,7 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
         .With("max_parallel_workers_per_gather", 0);
 
     // A session keeps its plans until the table is analyzed again. One that was made for a small table would read all of it after a burst has filled it.
-    private static SessionSettings KeptPlans(int factor) => ServerLimits(factor).With("enable_seqscan", "off").With("jit", "off");
+    private static SessionSettings KeptPlans(int factor) => ServerLimits(factor).With("enable_seqscan", "off");
 
     // An entry that waits longer than this for a lock is separated from its batch, because the other entries in it wait too.
     private static SessionSettings PinnedPlans(int factor) =>
@@ -62,7 +65,7 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
 
     // A generic plan cannot know that one person has three rows and a group has 100,000.
     private static SessionSettings ListPlans(int factor) =>
-        ServerLimits(factor).With("plan_cache_mode", "force_custom_plan").With("jit", "off").With("default_transaction_read_only", "on");
+        ServerLimits(factor).With("plan_cache_mode", "force_custom_plan").With("default_transaction_read_only", "on");
 
     /// <summary>The application name of the sessions that commit, by which they recognize each other (<see cref="Journal.PostgresBatchWriter"/>).</summary>
     public const string WriterName = "approvals-writer";

@@ -86,6 +86,17 @@ public sealed class PostgresSettingsTests
         (await check.FindDroppedAsync(default)).ShouldBe(["jit", "lock_timeout"]);
     }
 
+    [Fact]
+    public async Task No_session_compiles_its_plans()
+    {
+        await using var database = new PostgresDatabaseOf(await SharedPostgres.CreateDatabaseAsync() + ";Options=-c jit=on");
+        await using var services = await database.OpenAsync();
+        var pools = services.GetRequiredService<PostgresDatabase>();
+
+        foreach (var pool in new[] { pools.Requests, pools.Lists, pools.Reports, pools.Deliveries, pools.Background, pools.Unlimited })
+            (await pool.QueryAsync("SHOW jit", null, row => row.GetString(0), default)).ShouldBe(["off"]);
+    }
+
     private static async Task CommitsAreSafeAsync(IServiceProvider services)
     {
         var database = services.GetRequiredService<PostgresDatabase>();
