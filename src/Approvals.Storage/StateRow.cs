@@ -50,10 +50,10 @@ internal sealed record StateRow
         return new StateRow
         {
             Status = EnumNames.Of(ApprovalView.StatusOf(after)),
-            State = Stored(JsonSerializer.Serialize(snapshot, DomainJson.Compact.ApprovalSnapshot)),
+            State = RowJson.Of(snapshot),
             Comments = erases || entry.Rows.Any(row => row.Type == CommentedType) ? JsonSerializer.Serialize(after.Comments, DomainJson.Compact.IReadOnlyListComment) : null,
             Remarks = isLarge ? JsonSerializer.Serialize(Approvals.Domain.Remarks.Of(after), DomainJson.Compact.Remarks) : null,
-            Request = writesRequest ? Stored(JsonSerializer.Serialize(after.Request, DomainJson.Compact.ApprovalRequest)) : null,
+            Request = writesRequest ? RowJson.Of(after.Request) : null,
             Columns = writesRequest ? new RequestColumns(after) : null,
             Tags = entry.IsCreate && after.Request.Tags.Count > 0 ? JsonSerializer.Serialize(after.Request.Tags) : null,
             Deadline = (after as Approval.Pending)?.Deadline,
@@ -62,8 +62,6 @@ internal sealed record StateRow
             Cause = decision is null ? null : EnumNames.Of(decision.Cause),
             Words = entry.IsCreate ? SearchWords.Of(after.Request) : [],
         };
-
-        string Stored(string json) => after is Approval.Decided { Erased: true } ? ErasedJson.WithoutDefaults(json) : json;
     }
 
     /// <param name="comments">The text from the database; null when there is none or it was not read.</param>

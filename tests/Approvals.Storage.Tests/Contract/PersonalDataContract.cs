@@ -99,6 +99,17 @@ public abstract class PersonalDataContract : JournalContract
     }
 
     [Fact]
+    public async Task Decided_approval_is_stored_without_default_values_and_is_read_unchanged()
+    {
+        var decided = await DecidedAsync();
+
+        ShouldBeSame(await LoadAsync(decided.Id), decided);
+        var verbose = await Database.QueryAsync(
+            "SELECT id FROM approval_requests WHERE request LIKE '%:false%' OR state LIKE '%:null%' OR state LIKE '%:false%'");
+        verbose.ShouldBeEmpty();
+    }
+
+    [Fact]
     public async Task Erased_approval_is_stored_without_default_values_and_is_read_unchanged()
     {
         var erased = await NextAsync(await DecidedAsync(), new ApprovalCommand.Erase(Some.Operator, "too old"));

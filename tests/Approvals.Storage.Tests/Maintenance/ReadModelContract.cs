@@ -12,7 +12,8 @@ public abstract class ReadModelContract : SeededDatabase
     private static readonly (string Damage, string Table)[] Damages =
     [
         ("UPDATE approval_requests SET title = 'other' WHERE id = {0}", "approval_requests"),
-        ("UPDATE approval_requests SET state = replace(state, '\"escalationLevel\":', '\"escalationLevel\":1') WHERE id = {0}", "approval_requests"),
+        ("UPDATE approval_requests SET state = replace(state, '\"headHash\":', '\"escalationLevel\":10,\"headHash\":') WHERE id = {0}",
+            "approval_requests"),
         ("UPDATE approval_assignees SET open = NOT open WHERE approval_id = {0}", "approval_assignees"),
         ("DELETE FROM approval_assignees WHERE approval_id = {0}", "approval_assignees"),
         ("INSERT INTO approval_votes (principal, approval_id, verdict, at) SELECT 'user:nobody', id, 'approve', created_at FROM approval_requests WHERE id = {0}", "approval_votes"),
