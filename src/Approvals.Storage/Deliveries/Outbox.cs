@@ -27,9 +27,19 @@ internal sealed class Outbox(SqlDatabase database, QueueStarts starts, RecentCom
         async connection =>
         {
             var restored = new RestoredApprovals(recent);
+            var values = new
+            {
+                ids = which.Approvals?.ToArray(),
+                heads = restored.Retain(which.Approvals ?? []),
+                shards = which.Shards.ToArray(),
+                which.Limit,
+                known = KnownEvents,
+                DeliveryStatements.Priorities,
+                starts.Current.Outbox,
+            };
             var messages = await connection.QueryAsync(
                 statements.Read(which),
-                new { ids = which.Approvals?.ToArray(), shards = which.Shards.ToArray(), which.Limit, known = KnownEvents, DeliveryStatements.Priorities, starts.Current.Outbox },
+                values,
                 row => EnumNames.Find<NotificationKind>(row.GetString("event")) is not { } kind || restored.Of(row) is not { } approval ? null : new OutboxMessage
                 {
                     ApprovalId = approval.Id,

@@ -11,7 +11,10 @@ internal sealed class OutboxFacts(SqlDialect dialect)
 {
     private readonly string preferencesSql = PreferenceStore.CopiesSql(dialect);
 
-    /// <summary>Only the sign-out of an erased person remains. It counts as a name that has ended.</summary>
+    /// <summary>
+    /// Only the sign-out of an erased person remains. It counts as a name that has ended. A known person's name is not hashed, because
+    /// that takes longer than looking it up.
+    /// </summary>
     private readonly string namesSql = $"""
         SELECT n.name, n.since, n.until, (
           SELECT a.name FROM person_names a WHERE a.person_id = n.person_id AND a.until IS NULL AND a.name LIKE '%@%'
@@ -19,9 +22,9 @@ internal sealed class OutboxFacts(SqlDialect dialect)
         FROM person_names n WHERE n.name {dialect.In("@people")}
         UNION ALL
         SELECT item.value, s.signed_out_at, s.signed_out_at, NULL
-        FROM {dialect.Items("@people")} JOIN signed_out_people s ON s.person_digest = {dialect.Sha256("item.value")}
-        WHERE NOT EXISTS (SELECT 1 FROM known_people k WHERE k.person = item.value)
-          AND NOT EXISTS (SELECT 1 FROM person_names n WHERE n.name = item.value)
+        FROM {dialect.Items("@people")} JOIN signed_out_people s ON s.person_digest = CASE
+          WHEN (SELECT 1 FROM known_people k WHERE k.person = item.value) IS NULL THEN {dialect.Sha256("item.value")} END
+        WHERE NOT EXISTS (SELECT 1 FROM person_names n WHERE n.name = item.value)
         """;
 
     /// <summary>A message that was sent is still there if an operator asked to send it again, and that failed or was dropped.</summary>

@@ -7,6 +7,7 @@ namespace Approvals.Storage.Deliveries;
 internal sealed class OutboxStatements(SqlDialect dialect)
 {
     private readonly DeliveryStatements deliveries = new(dialect);
+    private readonly string readOfAll = EventsOf(dialect, dialect.In("@ids"));
     private readonly ConcurrentDictionary<string, string> reads = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<(bool, bool, bool, bool, bool), string> writes = new();
 
@@ -15,6 +16,9 @@ internal sealed class OutboxStatements(SqlDialect dialect)
 
     public string Read(WorkQuery which)
     {
+        // Ranking the approvals is unnecessary if all of them fit into the batch.
+        if (which.Approvals?.Count <= which.Limit)
+            return readOfAll;
         var condition = deliveries.IsIn("f", which);
         return reads.TryGetValue(condition, out var sql) ? sql : reads[condition] = BuildRead(condition, which.Approvals is null);
     }
@@ -73,14 +77,18 @@ internal sealed class OutboxStatements(SqlDialect dialect)
                 """,
                 sqlite: $"SELECT approval_id FROM ({first} ORDER BY f.priority DESC, f.created_at LIMIT @Limit)")
             : $"SELECT f.approval_id FROM ({first} ORDER BY f.priority DESC, f.created_at LIMIT @Limit) f";
-        return $"""
-            SELECT i.approval_id, i.version, i.event, i.priority, i.channels, i.recipients, i.created_at, now() AS now,
-              r.head_hash, r.request, r.state, NULL AS comments, NULL AS remarks,
-              CASE WHEN i.event = 'commented' THEN (
-                SELECT l.payload FROM approval_audit_log l WHERE l.approval_id = i.approval_id AND l.version = i.version) END AS payload
-            FROM approval_intents i JOIN approval_requests r ON r.id = i.approval_id
-            WHERE i.approval_id {dialect.InQuery(approvals)}
-            ORDER BY i.approval_id, i.version
-            """;
+        return EventsOf(dialect, dialect.InQuery(approvals));
     }
+
+    /// <summary>The request and the state are null if this node has them in memory, which it says by their hashes in <c>@heads</c>.</summary>
+    private static string EventsOf(SqlDialect dialect, string approvals) => $"""
+        SELECT i.approval_id, i.version, i.event, i.priority, i.channels, i.recipients, i.created_at, now() AS now, r.head_hash,
+          CASE WHEN NOT r.head_hash {dialect.In("@heads")} THEN r.request END AS request,
+          CASE WHEN NOT r.head_hash {dialect.In("@heads")} THEN r.state END AS state, NULL AS comments, NULL AS remarks,
+          CASE WHEN i.event = 'commented' THEN (
+            SELECT l.payload FROM approval_audit_log l WHERE l.approval_id = i.approval_id AND l.version = i.version) END AS payload
+        FROM approval_intents i JOIN approval_requests r ON r.id = i.approval_id
+        WHERE i.approval_id {approvals}
+        ORDER BY i.approval_id, i.version
+        """;
 }

@@ -10,6 +10,20 @@ namespace Approvals.Storage.Deliveries;
 internal sealed class RestoredApprovals(RecentCommits? recent = null)
 {
     private readonly Dictionary<Guid, Approval?> approvals = [];
+    private readonly Dictionary<string, Approval> retained = new(StringComparer.Ordinal);
+
+    /// <summary>Keeps the recent states of these approvals, because later commits can displace them while the query runs.</summary>
+    /// <returns>Their head hashes. A row with one of them needs no request and state.</returns>
+    public string[] Retain(IEnumerable<Guid> ids)
+    {
+        foreach (var id in ids)
+        {
+            if (recent?.Find(id) is { } state)
+                retained[state.HeadHash] = state;
+        }
+
+        return [.. retained.Keys];
+    }
 
     public Approval? Of(DbDataReader row)
     {
@@ -20,7 +34,11 @@ internal sealed class RestoredApprovals(RecentCommits? recent = null)
 
     private Approval? Committed(Guid id, DbDataReader row)
     {
-        if (recent?.Find(id) is not { } state || state.HeadHash != row.GetString("head_hash"))
+        if (recent is null)
+            return null;
+        var head = row.GetString("head_hash");
+        var state = retained.GetValueOrDefault(head) ?? recent.Find(id);
+        if (state?.HeadHash != head)
             return null;
         // Nothing else needs a decided state, and keeping it would make garbage collections slower.
         if (state is Approval.Decided)

@@ -87,6 +87,22 @@ public abstract class DeliveryContract : JournalContract
     }
 
     [Fact]
+    public async Task Outbox_keeps_the_state_that_it_did_not_read_because_it_was_in_memory()
+    {
+        var (created, recent) = (await CreatedAsync(), new RecentCommits());
+        recent.Add(created);
+        var restored = new Storage.Deliveries.RestoredApprovals(recent);
+        var head = restored.Retain([created.Id]).ShouldHaveSingleItem();
+        recent.Remove(created);
+
+        var states = await Services.GetRequiredService<SqlDatabase>().Deliveries.QueryAsync(
+            "SELECT id AS approval_id, head_hash, NULL AS request, NULL AS state FROM approval_requests WHERE head_hash = @head",
+            new { head }, restored.Of, default);
+
+        states.ShouldHaveSingleItem().ShouldBeSameAs(created);
+    }
+
+    [Fact]
     public async Task Channel_is_due_only_while_it_has_a_delivery_to_send()
     {
         await CreatedAsync();
