@@ -13,6 +13,12 @@ internal sealed class BatchWindow(int writers)
     /// <summary>A writer does not wait for a batch that is smaller than this.</summary>
     private const int SmallestBatch = 8;
 
+    /// <summary>
+    /// A writer does not wait for more entries than this, because they hardly lower the cost of each. Without this limit, the batches grow
+    /// until one contains every caller, and the server and the database take turns instead of working at the same time.
+    /// </summary>
+    private const int LargeBatch = 32;
+
     private readonly int[] sizes = new int[writers];
     private int committing;
     private int wanted = int.MaxValue;
@@ -26,7 +32,7 @@ internal sealed class BatchWindow(int writers)
     /// <remarks>Needs no lock, because only the writer that collects calls this and <see cref="Started"/>.</remarks>
     public async Task WaitAsync(Func<int> waiting)
     {
-        var share = sizes.Sum() / writers;
+        var share = Math.Min(sizes.Sum() / writers, LargeBatch);
         if (share < SmallestBatch)
             return;
         enough = Signal();

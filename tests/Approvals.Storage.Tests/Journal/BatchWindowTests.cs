@@ -30,6 +30,16 @@ public sealed class BatchWindowTests
     }
 
     [Fact]
+    public void Large_batch_does_not_wait_although_the_previous_one_was_larger()
+    {
+        window.Started(0, 60);
+        waiting = 32;
+        window.WaitAsync(() => waiting).IsCompleted.ShouldBeTrue();
+        waiting = 31;
+        window.WaitAsync(() => waiting).IsCompleted.ShouldBeFalse();
+    }
+
+    [Fact]
     public async Task Batch_stops_waiting_when_the_database_becomes_idle()
     {
         window.Started(0, 20);
