@@ -15,6 +15,10 @@ ALTER TABLE approval_requests
   ADD COLUMN excludes_reset_accounts boolean, -- true or null
   ADD COLUMN rewrites integer; -- raised by a writer that changes the request together with these columns
 
+-- A vote writes no index if its page has room for the new version of the row. Requests that are created together share a page, and under
+-- load they get their votes in the same transaction. Existing pages do not change.
+ALTER TABLE approval_requests SET (fillfactor = 60);
+
 -- RequestColumns computes the same values in the server.
 CREATE FUNCTION fill_request_columns() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE

@@ -18,3 +18,4 @@ ALTER TABLE approval_requests
   DROP COLUMN is_administration,
   DROP COLUMN excludes_reset_accounts,
   DROP COLUMN rewrites;
+ALTER TABLE approval_requests SET (fillfactor = 75);
