@@ -39,6 +39,7 @@ public sealed class SchemaPreparation(
 
     private Task first = Task.CompletedTask;
     private long? reportedAt;
+    private long lastCount;
     private string? loggedReason;
 
     /// <summary>Why the process has to end although it had started; null when it has not.</summary>
@@ -109,10 +110,12 @@ public sealed class SchemaPreparation(
 
     private void ReportProgress(long count, string what)
     {
-        if (reportedAt is { } last && time.GetElapsedTime(last) < ProgressInterval)
+        var isNewStep = count < lastCount;
+        lastCount = count;
+        if (!isNewStep && reportedAt is { } last && time.GetElapsedTime(last) < ProgressInterval)
             return;
         reportedAt = time.GetTimestamp();
-        log.LogInformation("Migrating data to the current format: {Count} {What}", count, what);
+        log.LogInformation("Migrating data to the current format: {Count} {What:l}", count, what);
     }
 
     private ResiliencePipeline Retrying() => new ResiliencePipelineBuilder { TimeProvider = time }

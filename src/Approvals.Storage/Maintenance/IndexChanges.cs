@@ -39,18 +39,12 @@ internal static class IndexChanges
     ];
 
     /// <summary>
-    /// Dropped when no node of version 0.6.0 is up, and restored from these definitions by a rollback. On SQLite, an index must stay if
-    /// version 0.6.0 names it in <c>INDEXED BY</c>, because that query would fail. Other queries only become slower.
+    /// Dropped when no node of version 0.6.0 is up, and restored from these definitions by a rollback. That version can start again, so
+    /// an index must stay if one of its queries would fail without it. Its statistics time out without <c>approval_requests_policy</c>, and
+    /// on SQLite, it names indexes in <c>INDEXED BY</c>.
     /// </summary>
     private static readonly Change[] Superseded =
     [
-        new(
-            "approval_requests_policy",
-            $$"""
-            approval_requests (({{Json}} -> 'policy' ->> 'name') COLLATE "C", decided_at DESC, id DESC)
-            WHERE decided_at IS NOT NULL AND request LIKE '%"policy":{%'
-            """,
-            Sqlite: null),
         new(
             "approval_requests_no_policy",
             """approval_requests (decided_at DESC, id DESC) WHERE decided_at IS NOT NULL AND request NOT LIKE '%"policy":{%'""",

@@ -24,7 +24,7 @@ internal static class IndexUpgrade
         {
             if (await index.IsValidAsync(connection, cancellationToken))
                 continue;
-            progress(built, $"of {added.Count} indexes built");
+            progress(built, $"of {added.Count} indexes built; each waits for older transactions");
             if (!await index.TryBuildAsync(connection, cancellationToken))
                 return false;
         }

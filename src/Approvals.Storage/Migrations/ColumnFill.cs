@@ -35,9 +35,11 @@ internal sealed class ColumnFill(SqlDatabase database)
     {
         if (difference.Lacks(Version) || await PositionAsync(connection, Requests, cancellationToken) is not { } position)
             return difference;
-        var name = position.Total is null
-            ? Name
-            : string.Create(CultureInfo.InvariantCulture, $"{Name} ({position.Done:N0} of {position.Total:N0} requests filled)");
+        var name = Name;
+        if (position.Done < position.Total)
+            name += string.Create(CultureInfo.InvariantCulture, $" ({position.Done:N0} of {position.Total:N0} requests filled)");
+        else if (position.Total is not null)
+            name += " (filled; their indexes are not built yet)";
         return difference with { Missing = [.. difference.Missing, name] };
     }
 

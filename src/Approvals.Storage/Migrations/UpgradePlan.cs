@@ -3,6 +3,7 @@ using Approvals.Application.Journal;
 using Approvals.Application.Maintenance;
 using Approvals.Domain.Search;
 using Approvals.Storage.Maintenance;
+using Approvals.Storage.Postgres;
 
 namespace Approvals.Storage.Migrations;
 
@@ -21,6 +22,7 @@ internal sealed class UpgradePlan(SqlDatabase database, ISchema schema, IRebuild
         var difference = await schema.CompareAsync(cancellationToken);
         RetirementMark.Refuse(difference);
         await UnsupportedNodes.RefuseAsync(database, difference, cancellationToken);
+        await RefuseIfNotOwnerAsync(difference, cancellationToken);
         var missing = difference.Missing;
         var known = Migration.Of(database.Dialect, "Migrations");
         List<UpgradeStep> steps =
@@ -57,6 +59,21 @@ internal sealed class UpgradePlan(SqlDatabase database, ISchema schema, IRebuild
                 return all;
             },
             cancellationToken);
+    }
+
+    /// <summary>Only the owner can change a table. An operator must learn that before the running server is stopped.</summary>
+    private async Task RefuseIfNotOwnerAsync(SchemaDifference difference, CancellationToken cancellationToken)
+    {
+        if (!IsPostgres || difference.Missing.Count == 0)
+            return;
+        var owner = await database.Unlimited.QuerySingleOrDefaultAsync(
+            """
+            SELECT pg_get_userbyid(relowner) FROM pg_class
+            WHERE oid = to_regclass('approval_requests') AND NOT pg_has_role(relowner, 'USAGE')
+            """,
+            null, row => row.GetString(0), cancellationToken);
+        if (owner is not null)
+            throw new SchemaException($"The upgrade cannot change the tables, because {owner} owns them. {PostgresErrors.OwnerAdvice}.");
     }
 
     private static async Task<bool> HasOldWordsAsync(DbConnection connection, CancellationToken cancellationToken) =>

@@ -6,6 +6,8 @@ namespace Approvals.Storage.Postgres;
 /// <summary>Distinguishes a database that does not answer from an entry that the database rejects.</summary>
 public static class PostgresErrors
 {
+    public const string OwnerAdvice = "Make the server's role the owner of the database and its tables";
+
     /// <summary>SQLSTATE codes about the rows that were sent: data exception (22), constraint (23), limit (54), deadlock (40), lock timeout (55P03).</summary>
     private static readonly string[] OfTheEntry = ["22", "23", "54", "40", "55P03"];
 
@@ -45,8 +47,7 @@ public static class PostgresErrors
         PostgresException { SqlState: PostgresErrorCodes.InvalidCatalogName } missing =>
             $"PostgreSQL says: {missing.MessageText}. Correct its name in Database:ConnectionString, or create it with createdb",
         PostgresException { SqlState: PostgresErrorCodes.InsufficientPrivilege } denied =>
-            $"PostgreSQL says: {denied.MessageText}. Make the server's role the owner of the database and its tables, "
-            + "or run GRANT CREATE ON SCHEMA public TO ROLE",
+            $"PostgreSQL says: {denied.MessageText}. {OwnerAdvice}. An empty database needs only GRANT CREATE ON SCHEMA public TO ROLE",
         _ => null,
     };
 }

@@ -69,7 +69,7 @@ public sealed class PostgresRequestColumnsTests : RequestColumnsContract
     [Fact]
     public async Task Indexes_that_read_the_json_are_dropped_after_the_last_older_node_has_stopped()
     {
-        (await JsonIndexesAsync()).ShouldBeEmpty();
+        await ShouldHaveOnlyThePolicyIndexAsync();
         await Schema.RevertAsync(RollbackPlan.PreviousSchema, allowDataLoss: false, default);
         var ofOlderNode = await JsonIndexesAsync();
         await Database.QueryAsync($"""
@@ -80,12 +80,12 @@ public sealed class PostgresRequestColumnsTests : RequestColumnsContract
         var superseded = Services.GetServices<IRebuild>().OfType<SupersededIndexes>().Single();
 
         (await superseded.AdvanceAsync(default)).ShouldBe(RebuildStep.WaitsForOlderNodes);
-        ofOlderNode.ShouldNotBeEmpty();
+        ofOlderNode.Count.ShouldBe(7);
         (await JsonIndexesAsync()).ShouldBe(ofOlderNode);
 
         await Database.QueryAsync("UPDATE cluster_nodes SET state = 'gone'");
         (await superseded.AdvanceAsync(default)).ShouldBe(RebuildStep.Complete);
-        (await JsonIndexesAsync()).ShouldBeEmpty();
+        await ShouldHaveOnlyThePolicyIndexAsync();
         (await superseded.PendingAsync(default)).ShouldBeNull();
         (await RollbackPlan.ReadAsync(Services, RollbackPlan.PreviousSchema, default)).ShouldBeNull();
     }
@@ -95,13 +95,7 @@ public sealed class PostgresRequestColumnsTests : RequestColumnsContract
     {
         await Schema.RevertAsync(RollbackPlan.PreviousSchema, allowDataLoss: false, default);
         await Schema.PrepareAsync(default);
-        var role = $"server_{Guid.NewGuid():N}";
-        await Database.QueryAsync($"""
-            CREATE ROLE {role} LOGIN PASSWORD 'secret';
-            GRANT ALL ON SCHEMA public TO {role};
-            GRANT ALL ON ALL TABLES IN SCHEMA public TO {role}
-            """);
-        await using var asRole = new PostgresDatabaseOf($"{ConnectionString};Username={role};Password=secret");
+        await using var asRole = new PostgresDatabaseOf(await NewRoleAsync());
 
         var services = await asRole.ServicesAsync();
 
@@ -110,10 +104,39 @@ public sealed class PostgresRequestColumnsTests : RequestColumnsContract
         ofOwner.ShouldHaveSingleItem().Name.ShouldBe(SupersededIndexes.Name);
     }
 
+    [Fact]
+    public async Task Upgrade_plan_refuses_a_role_that_does_not_own_the_tables()
+    {
+        await Schema.RevertAsync(RollbackPlan.PreviousSchema, allowDataLoss: false, default);
+        var options = new DatabaseOptions
+        {
+            Provider = DatabaseOptions.Postgres,
+            ConnectionString = await NewRoleAsync(),
+            TimeLimits = TestTimeLimits.High,
+        };
+        await using var services = new ServiceCollection().AddStorage(options).BuildServiceProvider();
+
+        var refusal = await Should.ThrowAsync<SchemaException>(() => services.GetRequiredService<IUpgradePlan>().ReadAsync(default));
+
+        refusal.Message.ShouldContain("postgres owns them");
+    }
+
     protected override Task ForbidTriggersAsync() => Database.QueryAsync("""
         CREATE OR REPLACE FUNCTION fill_request_columns() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'forbidden'; END $$;
         CREATE OR REPLACE FUNCTION fill_group_columns() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'forbidden'; END $$
         """);
+
+    /// <returns>The connection string of a role that can use the tables, but does not own them.</returns>
+    private async Task<string> NewRoleAsync()
+    {
+        var role = $"server_{Guid.NewGuid():N}";
+        await Database.QueryAsync($"""
+            CREATE ROLE {role} LOGIN PASSWORD 'secret';
+            GRANT ALL ON SCHEMA public TO {role};
+            GRANT ALL ON ALL TABLES IN SCHEMA public TO {role}
+            """);
+        return $"{ConnectionString};Username={role};Password=secret";
+    }
 
     private async Task MigrateWithoutFillAsync()
     {
@@ -122,6 +145,10 @@ public sealed class PostgresRequestColumnsTests : RequestColumnsContract
         await connection.OpenAsync();
         await Migration.UpgradeAsync(connection, Services.GetRequiredService<SqlDatabase>(), progress: null, default);
     }
+
+    /// <summary>Version 0.6.0 needs this index for its statistics, and cannot build it again.</summary>
+    private async Task ShouldHaveOnlyThePolicyIndexAsync() =>
+        (await JsonIndexesAsync()).ShouldHaveSingleItem().ShouldStartWith("CREATE INDEX approval_requests_policy ON");
 
     private async Task<List<string>> JsonIndexesAsync()
     {
