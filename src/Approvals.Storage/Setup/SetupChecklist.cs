@@ -17,7 +17,7 @@ internal sealed class SetupChecklist(SqlDatabase database) : ISetupChecklist
           EXISTS (SELECT 1 FROM approval_requests WHERE coalesce(workflow_id, '') <> '{SetupProgress.TestWorkflow}'),
           EXISTS (SELECT 1 FROM start_groups WHERE state IS NOT NULL)
         WHERE NOT EXISTS (SELECT 1 FROM completed_setup WHERE step = '{CompletedSetup.Checklist}')
-          AND NOT EXISTS (SELECT 1 FROM approval_requests LIMIT 1 OFFSET {MaxRequests})
+          AND NOT EXISTS (SELECT 1 FROM approval_requests ORDER BY id LIMIT 1 OFFSET {MaxRequests})
         """,
         null,
         row => new SetupProgress(row.GetBoolean(0), row.GetBoolean(1), row.GetBoolean(2), row.GetBoolean(3), row.GetBoolean(4)),
