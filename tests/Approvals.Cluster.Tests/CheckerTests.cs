@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Approvals.Cluster.Tests.History;
 using Approvals.Cluster.Tests.History.Checks;
 using Approvals.Cluster.Tests.Support;
@@ -61,6 +62,7 @@ public sealed class CheckerTests
             () => BlamesAnOutage().With(scenario => scenario.Faults.Add(new Fault("database down", Micro(1), Micro(2), Halts: true))),
             "there was no fault"),
         ["a timeout blames an outage that did not occur"] = (BlamesAnOutage, "there was no fault"),
+        ["a decided state has no decision"] = (() => WithoutDecision(Approved()), "the state says"),
         ["a timeout never fires"] = (() => Asked(), "still pending"),
         ["a timeout takes the other action"] = (() => Asked().Decided("approved", "timeout", at: RecordedExample.Start.AddSeconds(121)), "a timeout was to make it rejected"),
         ["a vote is taken after the deadline"] =
@@ -125,6 +127,7 @@ public sealed class CheckerTests
             () => Asked().With(scenario => scenario.SettledPeriods.Add(new SettledPeriod(Micro(60), Micro(150), IsMoving: true))).Decided("rejected", "timeout", at: RecordedExample.Start.AddSeconds(123)),
         ["timed out late while the database was down"] =
             () => Asked().With(scenario => scenario.Faults.Add(new Fault("database down", Micro(60), Micro(150), Halts: true))).Decided("rejected", "timeout", at: RecordedExample.Start.AddSeconds(170)),
+        ["a pending state omits the decision"] = () => WithoutDecision(Asked()).With(scenario => scenario.ReadAt = RecordedExample.Start),
         ["silence approves"] = () => Veto().Decided("approved", "timeout", at: RecordedExample.Start.AddSeconds(121)),
         ["a timeout blames an outage in its last minute"] =
             () => BlamesAnOutage().With(scenario => scenario.Faults.Add(new Fault("database down", Micro(70), Micro(80), Halts: true))),
@@ -170,6 +173,13 @@ public sealed class CheckerTests
         new RecordedExample { TimeoutAction = "approve", HasSecondStage = hasSecondStage }.Created();
 
     private static RecordedExample TimedOut() => Asked().Decided("rejected", "timeout", at: RecordedExample.Start.AddSeconds(122));
+
+    private static RecordedExample WithoutDecision(RecordedExample example) => example.With(scenario => scenario.Tampering.Add(stored =>
+    {
+        var state = JsonNode.Parse(stored.State)!.AsObject();
+        state.Remove("decision");
+        return stored with { State = state.ToJsonString() };
+    }));
 
     private static long Micro(int seconds) => (RecordedExample.Start.AddSeconds(seconds) - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
 

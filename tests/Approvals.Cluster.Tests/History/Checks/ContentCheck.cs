@@ -19,7 +19,7 @@ internal static class ContentCheck
     {
         var last = replay.States[^1];
         var state = JsonElement.Parse(stored.State);
-        if (stored.Status != last.Status || (state.GetProperty("decision").ValueKind == JsonValueKind.Null) != (last.Status == "pending"))
+        if (stored.Status != last.Status || (state.Member("decision") is null) != (last.Status == "pending"))
             yield return $"{stored.Id}: the state says {stored.Status}, the journal {last.Status}";
         if (stored.Deadline != last.Deadline)
             yield return $"{stored.Id}: the state has the deadline {stored.Deadline:O}, the journal {last.Deadline:O}";
