@@ -29,7 +29,9 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output) : IDisposable
         await File.WriteAllTextAsync(keyFile, RandomNumberGenerator.GetHexString(64));
         // Nodes issue tokens only with these two settings.
         await using var cluster = await TestCluster.StartReleasedAsync(
-            3, ReleasedServer.Previous, ("PublicUrl", "https://approvals.example.com"), ("DataProtection__KeyFile", keyFile));
+            3, ReleasedServer.Previous, ("PublicUrl", "https://approvals.example.com"), ("DataProtection__KeyFile", keyFile),
+            EventWriters.SettingOf(ReleasedServer.Previous));
+        await EventWriters.StartRecordingAsync(cluster);
         using var recorder = new Recorder(cluster.HistoryFile);
         var clients = new LoadClients(
             recorder, cluster.ChooseEndpoint, clients: 8, Rounds.Seed(), deadlineClients: 1, policyClients: 2, hasOlderNodes: true);
@@ -38,6 +40,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output) : IDisposable
         {
             (await node.Host.StopAsync()).ShouldBe(0, node.Host.Output);
             node.Host.Assembly = assembly;
+            node.Host.Set(EventWriters.SettingOf(assembly));
             await node.Host.StartAsync();
             await WorkAsync(cluster, recorder);
             await RevokeAsync(cluster, at: cluster.Nodes[0], $"first-{node.Number}-{node.Host.Starts}");
@@ -46,7 +49,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output) : IDisposable
 
         await clients.StopAsync();
         recorder.Dispose();
-        var (history, content) = (RecordedHistory.Read(cluster.HistoryFile), await cluster.ReadContentAsync());
+        var (history, content) = (RecordedHistory.Read(cluster.HistoryFile), await EventWriters.ReadContentAsync(cluster));
         output.WriteLine($"{history.Operations.Count} operations ({recorder.Count(End.Ok)} acknowledged, {recorder.Count(End.Fail)} refused, {recorder.Count(End.Unknown)} without "
             + $"an answer), {content.Approvals.Count} approvals, {clients.Waiters.NotifiedCount} waiters notified");
         var run = new CheckedRun(history, content, DeadlineBounds.Generous);

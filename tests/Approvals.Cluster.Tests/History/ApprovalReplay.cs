@@ -121,7 +121,10 @@ internal sealed class ApprovalReplay
             row.Version, row.Type, row.At,
             payload.GetProperty("actor").GetString(),
             payload.GetProperty("key") is { ValueKind: JsonValueKind.Object } key ? key.GetProperty("scope").GetString() : null,
-            payload.GetProperty("event"));
+            payload.GetProperty("event"))
+        {
+            IsFromPreviousRelease = row.IsFromPreviousRelease,
+        };
     }
 
     private static PolicyRule RuleOf(JsonElement rule) =>

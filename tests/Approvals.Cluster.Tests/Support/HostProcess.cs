@@ -98,6 +98,9 @@ internal sealed class HostProcess : IAsyncDisposable
         }
     }
 
+    /// <summary>Sets an environment variable for the next start.</summary>
+    public void Set((string Key, string Value) setting) => settings[setting.Key] = setting.Value;
+
     /// <summary>Starts the process and waits until the service is ready.</summary>
     public Task StartAsync()
     {
