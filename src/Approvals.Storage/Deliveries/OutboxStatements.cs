@@ -80,7 +80,7 @@ internal sealed class OutboxStatements(SqlDialect dialect)
         return EventsOf(dialect, dialect.InQuery(approvals));
     }
 
-    /// <summary>The request and the state are null if this node has them in memory, which it says by their hashes in <c>@heads</c>.</summary>
+    /// <summary>The request and the state are null if their hash is in <c>@heads</c>, because this node has them in memory.</summary>
     private static string EventsOf(SqlDialect dialect, string approvals) => $"""
         SELECT i.approval_id, i.version, i.event, i.priority, i.channels, i.recipients, i.created_at, now() AS now, r.head_hash,
           CASE WHEN NOT r.head_hash {dialect.In("@heads")} THEN r.request END AS request,
