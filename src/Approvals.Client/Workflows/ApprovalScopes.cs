@@ -35,7 +35,7 @@ internal sealed class ApprovalScopes(
             AskAgain = AskAgain,
             MayBeResumed = journal.MayBeResumed,
             LastRequest = run.Job.Id == job.Id && journal.Current.Requests.TryGetValue(job.Id, out var last) ? last : null,
-            OnRequest = (id, group) => journal.Append(new JobRecord { Requested = new RequestRecord(job.Id, id, group) }),
+            OnRequest = (id, group) => journal.Append(new RequestRecord(job.Id, id, group)),
             FindContinued = group => GateOrder.FindContinued(journal.Current, job.Id, group),
             MayHaveEarlierRequest = journal.IsOfEarlierVersion && isFirstRequest && commands.ChangedFiles.Count == 0,
         };

@@ -42,7 +42,7 @@ internal sealed class ApprovalSubjects(
         {
             var hashes = described.ToDictionary(job => job.JobId, job => CoveredCommands.HashOf(job.Command!), StringComparer.Ordinal);
             var subject = new SubjectRecord(gate.Id, commands.Hash, hashes, CoveredFiles.DigestsOf(pins), outputs, changed);
-            journal.Append(new JobRecord { Asking = subject });
+            journal.Append(subject);
         }
 
         var unfinished = covered.Select(job => job.Id).Where(id => journal.Find(id) is null);

@@ -21,7 +21,7 @@ internal sealed class CommandAttempt(RunJournal journal, Job job, IReadOnlyDicti
     public void Begin()
     {
         if (!hasBegun)
-            journal.Append(new JobRecord { Started = start });
+            journal.Append(start);
         hasBegun = true;
     }
 
@@ -29,7 +29,7 @@ internal sealed class CommandAttempt(RunJournal journal, Job job, IReadOnlyDicti
     {
         try
         {
-            journal.Append(new JobRecord { Process = new ProcessRecord(job.Id, process.Id, process.StartTime.ToUniversalTime()) });
+            journal.Append(new ProcessRecord(job.Id, process.Id, process.StartTime.ToUniversalTime()));
         }
         catch (Exception failure) when (failure is InvalidOperationException or Win32Exception or IOException)
         {
@@ -48,6 +48,6 @@ internal sealed class CommandAttempt(RunJournal journal, Job job, IReadOnlyDicti
         if (!hasBegun || wasSignalled)
             return;
         await Task.Delay(SignalDelay, stop).ConfigureAwait(false);
-        journal.Append(new JobRecord { Failed = job.Id });
+        journal.Append(new FailureRecord(job.Id));
     }
 }

@@ -18,7 +18,7 @@ internal sealed class OutputFiles(
         .ToLookup(reference => reference.Source, reference => reference.Gate, StringComparer.Ordinal);
 
     /// <summary>Adds the state of a job's files to the record of its success, if an approval shows its output.</summary>
-    public void Record(Job job, JobRecord success)
+    public void Record(Job job, SuccessRecord success)
     {
         if (!gatesBySource.Contains(job.Id))
             return;

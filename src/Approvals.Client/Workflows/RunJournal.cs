@@ -6,7 +6,7 @@ using Approvals.Client.Pins;
 namespace Approvals.Client.Workflows;
 
 /// <summary>
-/// The history of one run, as a file of JSON lines: a <see cref="RunRecord"/>, and then a <see cref="JobRecord"/> for each event. Only
+/// The history of one run, as a file of JSON lines: a <see cref="RunRecord"/>, and then a <see cref="JournalLine"/> for each event. Only
 /// complete lines are read, so a process can be killed at any time.
 /// </summary>
 internal sealed class RunJournal : IDisposable
@@ -67,13 +67,13 @@ internal sealed class RunJournal : IDisposable
     public JobResult? Find(string jobId) => current.Succeeded.GetValueOrDefault(jobId)?.ToResult();
 
     /// <summary>Returns when the record is on the disk.</summary>
-    public void Append(JobRecord record)
+    public void Append(JournalRecord record)
     {
         try
         {
             lock (gate)
             {
-                Write(record, WorkflowJson.Default.JobRecord);
+                Write(JournalLine.Of(record), WorkflowJson.Default.JournalLine);
                 current = current.With(record);
             }
         }
@@ -130,7 +130,7 @@ internal sealed class RunJournal : IDisposable
             IsOfEarlierVersion = run.Collector is null,
         };
         foreach (var line in lines.Skip(1))
-            journal.current = journal.current.With(JsonSerializer.Deserialize(line, WorkflowJson.Default.JobRecord)!);
+            journal.current = journal.current.With(JsonSerializer.Deserialize(line, WorkflowJson.Default.JournalLine)!.ToRecord());
         journal.Restored = journal.current;
         CutAfter(opened, length);
         return journal;

@@ -5,7 +5,7 @@ namespace Approvals.Client.Workflows;
 /// <summary>What the records of a journal say about a run. It is immutable, so jobs can read it while others add records.</summary>
 internal sealed record RunState
 {
-    public ImmutableDictionary<string, JobRecord> Succeeded { get; private init; } = ImmutableDictionary<string, JobRecord>.Empty;
+    public ImmutableDictionary<string, SuccessRecord> Succeeded { get; private init; } = ImmutableDictionary<string, SuccessRecord>.Empty;
 
     public ImmutableDictionary<string, SubjectRecord> Subjects { get; private init; } = ImmutableDictionary<string, SubjectRecord>.Empty;
 
@@ -22,26 +22,27 @@ internal sealed record RunState
     /// <summary>The attempts without a recorded end that another attempt has followed.</summary>
     public ImmutableList<StartRecord> Repeated { get; private init; } = [];
 
-    public RunState With(JobRecord record) => record switch
+    public RunState With(JournalRecord record) => record switch
     {
-        { Asking: { } subject } => this with
+        SubjectRecord subject => this with
         {
             Subjects = Subjects.SetItem(subject.Job, subject),
             Requests = Requests.Remove(subject.Job),
             Succeeded = Succeeded.Remove(subject.Job),
         },
-        { Requested: { } request } => this with
+        RequestRecord request => this with
         {
             Requests = Requests.SetItem(request.Job, request.Id),
             AllRequests = AllRequests.Add(request),
         },
-        { Started: { } start } => this with
+        StartRecord start => this with
         {
             Open = Open.SetItem(start.Job, start),
             Repeated = Open.TryGetValue(start.Job, out var earlier) ? Repeated.Add(earlier) : Repeated,
         },
-        { Process: { } process } => this with { Processes = Processes.SetItem(process.Job, process) },
-        { Failed: { } job } => this with { Open = Open.Remove(job) },
-        _ => this with { Succeeded = Succeeded.SetItem(record.Job, record), Open = Open.Remove(record.Job) },
+        ProcessRecord process => this with { Processes = Processes.SetItem(process.Job, process) },
+        FailureRecord failure => this with { Open = Open.Remove(failure.Job) },
+        SuccessRecord success => this with { Succeeded = Succeeded.SetItem(success.Job, success), Open = Open.Remove(success.Job) },
+        _ => throw new ArgumentOutOfRangeException(nameof(record)),
     };
 }

@@ -8,4 +8,4 @@ namespace Approvals.Client.Workflows;
 /// <param name="ChangedFiles">The files that have changed since these values were produced, or since the job first asked.</param>
 internal sealed record SubjectRecord(
     string Job, string Hash, Dictionary<string, string> Commands, Dictionary<string, Dictionary<string, string>> Files, string? Outputs,
-    IReadOnlyList<string> ChangedFiles);
+    IReadOnlyList<string> ChangedFiles) : JournalRecord;

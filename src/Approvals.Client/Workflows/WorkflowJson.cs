@@ -9,5 +9,5 @@ namespace Approvals.Client.Workflows;
 [JsonSerializable(typeof(Dictionary<string, string>))]
 [JsonSerializable(typeof(ApprovalOutput))]
 [JsonSerializable(typeof(RunRecord))]
-[JsonSerializable(typeof(JobRecord))]
+[JsonSerializable(typeof(JournalLine))]
 internal sealed partial class WorkflowJson : JsonSerializerContext;

@@ -71,7 +71,7 @@ internal sealed class WorkflowRun : IDisposable
         foreach (var job in workflow.Jobs.Where(job => journal.Find(job.Id) is not null))
             demand.Start(job.Id);
         foreach (var record in journal.Restored.Succeeded.Values)
-            approvalResults.Use(record.Job, record.Approvals ?? new Dictionary<string, Guid>(StringComparer.Ordinal));
+            approvalResults.Use(record.Job, record.Approvals);
         foreach (var job in workflow.Jobs.Where(job => gates.Contains(job) && !scopes.GatesJobs(job)))
             ReportRunning(job, "warning: this approval gates no job. Add it to the 'dependencies' of the jobs it is for.");
         var first = workflow.InOrder().Select(job => runs.Start(job.Id, () => RunAsync(job))).ToList();
@@ -194,7 +194,7 @@ internal sealed class WorkflowRun : IDisposable
             return result;
         }
 
-        var success = new JobRecord(job.Id, result.Output, requests.Count == 0 ? null : requests) { WrappedOutput = wrapped };
+        var success = new SuccessRecord(job.Id, result.Output, requests) { WrappedOutput = wrapped };
         // Reading large files takes time, in which the process can be killed.
         journal.Append(success);
         outputFiles.Record(job, success);
