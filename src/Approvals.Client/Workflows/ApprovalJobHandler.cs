@@ -120,9 +120,9 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
             if (result.ErrorCode is not (ErrorCodes.Expired or ErrorCodes.AlreadyCollected))
                 return result;
             var hasExpired = result.ErrorCode == ErrorCodes.Expired;
-            if (renewals == RequiredApprovals.MaxRenewals && hasExpired)
+            if (renewals == RunRules.MaxRenewals && hasExpired)
                 return result with { Reason = $"{result.Reason} It expired before use {renewals + 1} times. Increase validForMs." };
-            if (renewals == RequiredApprovals.MaxRenewals)
+            if (renewals == RunRules.MaxRenewals)
                 return result;
             run.Report($"{(hasExpired ? "the approval has expired" : "another run has used the approval")}; requesting it again");
         }

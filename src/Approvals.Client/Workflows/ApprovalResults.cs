@@ -17,6 +17,7 @@ internal sealed class ApprovalResults
     private readonly Dictionary<string, IReadOnlyDictionary<string, Guid>> used = new(StringComparer.Ordinal);
 
     private volatile Dictionary<string, List<string>> coverage = new(StringComparer.Ordinal);
+    private volatile HashSet<(string ApprovalJob, string Job)> pairs = [];
 
     public ApprovalResults(Workflow workflow, Func<Job, bool> isApproval) => Plan(workflow, isApproval);
 
@@ -40,12 +41,15 @@ internal sealed class ApprovalResults
                 covered[approval].Add(job.Id);
         }
 
+        pairs = [.. covered.SelectMany(approval => approval.Value.Select(job => (approval.Key, job)))];
         coverage = covered;
 
         string[] Inherited(IEnumerable<string> jobs) => [.. jobs.SelectMany(id => passedOn[id]).Distinct(StringComparer.Ordinal)];
     }
 
     public IReadOnlyList<string> CoveredBy(string approvalJob) => coverage[approvalJob];
+
+    public bool Covers(string approvalJob, string job) => pairs.Contains((approvalJob, job));
 
     /// <summary>Records the requests under which a job starts, or ran in an earlier process.</summary>
     public void Use(string job, IReadOnlyDictionary<string, Guid> requests)

@@ -14,8 +14,6 @@ internal sealed class ApprovalSubjects(
     RunJournal journal,
     CancellationToken stop)
 {
-    private const string OtherSubject = "the approval is for other commands or files";
-
     private readonly CoveredFiles files = new(handlers, journal, stop);
 
     /// <summary>Whether each request matched when its first job was due. After that, the jobs can change files themselves.</summary>
@@ -55,33 +53,33 @@ internal sealed class ApprovalSubjects(
     }
 
     /// <param name="next">The job that is about to start; null for an approval job, which runs nothing.</param>
-    /// <returns>Why the approval is not for what would run now; null if it is.</returns>
-    public string? ChangeSince(Job gate, JobResult approval, Dictionary<string, JobResult> sources, Job? next)
+    /// <returns>Null if the approval is for what would run now.</returns>
+    public Difference? Compare(Grant grant, Job? next)
     {
-        if (ContextReferences.HaveChanged(gate, approval, sources))
-            return "the approval is for an earlier output";
+        var (gate, approval) = (grant.Gate, grant.State.Result);
+        if (ContextReferences.HaveChanged(gate, approval, grant.Sources))
+            return new Difference.OtherOutput();
         if (next is null)
             return null;
         var output = ApprovalOutput.Of(approval);
         if (InterruptedUnder(gate)[output.ApprovalId].FirstOrDefault() is { } interrupted)
-            return $"job '{interrupted}' was interrupted under this approval";
+            return new Difference.Interrupted(interrupted);
         if (output.CommandsHash is not { } approved)
             return null;
         var subject = journal.Current.Subjects.TryGetValue(gate.Id, out var last) && last.Hash == approved ? last : null;
         if (!matches.GetOrAdd(output.ApprovalId, new Lazy<bool>(() => Matches(gate, output, subject))).Value)
-            return OtherSubject;
-        if (subject is null || !Covers(gate, next))
+            return new Difference.OtherCommands();
+        if (subject is null || !approvalResults.Covers(gate.Id, next.Id))
             return null;
         var hasChanged = files.HaveScriptsChanged(next, subject.Files) || outputFiles.HaveChanged(gate, next, output.Context, subject);
-        return hasChanged ? OtherSubject : null;
+        return hasChanged ? new Difference.OtherCommands() : null;
     }
 
     /// <summary>The covered jobs that an earlier process left unfinished and that are not safe to repeat, by their request.</summary>
     public ILookup<Guid, string> InterruptedUnder(Job gate) => journal.Restored.Repeated.Concat(journal.Restored.Open.Values)
-        .Where(start => !start.SafeToRepeat && start.Approvals.ContainsKey(gate.Id) && Covers(gate, jobs[start.Job]))
+        .Where(start => RunRules.UsesUpApproval(start) && start.Approvals.ContainsKey(gate.Id))
+        .Where(start => approvalResults.Covers(gate.Id, start.Job))
         .ToLookup(start => start.Approvals[gate.Id], start => start.Job);
-
-    public bool Covers(Job gate, Job job) => approvalResults.CoveredBy(gate.Id).Contains(job.Id, StringComparer.Ordinal);
 
     /// <summary>Makes the next comparison read all files again.</summary>
     public void Forget(JobResult approval) => matches.TryRemove(ApprovalOutput.Of(approval).ApprovalId, out _);

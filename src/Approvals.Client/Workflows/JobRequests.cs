@@ -122,13 +122,7 @@ internal sealed class JobRequests(
         return discards;
     }
 
-    /// <summary>A timeout is nobody's answer. A superseded run never asks again, because it would undo the newer run.</summary>
-    private bool MayAskAgainAfter(Approval refused)
-    {
-        if (refused.SupersededBy is not null || refused.Decision?.SupersededBy is not null)
-            return false;
-        return run.Scope!.AskAgain || refused is { Status: ApprovalStatus.Rejected, Decision.Cause: DecisionCauses.Timeout };
-    }
+    private bool MayAskAgainAfter(Approval refused) => RunRules.AsksAgainAfter(refused, run.Scope!.AskAgain);
 
     private static bool IsDeclined(Approval approval) => approval.Status is ApprovalStatus.Rejected or ApprovalStatus.Cancelled;
 

@@ -52,7 +52,7 @@ internal sealed class Surroundings(RunHistory history)
         await LiftAsync();
     }
 
-    /// <summary>Ignores a refusal that is caused by the state of the request, which the runner or another person has just changed.</summary>
+    /// <summary>Ignores a conflict, because the runner or another person may have just changed the request.</summary>
     private static async Task TryAsync(Func<Task> call)
     {
         try
