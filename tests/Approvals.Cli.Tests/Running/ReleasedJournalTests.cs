@@ -1,0 +1,50 @@
+using System.Text.Json.Nodes;
+using Approvals.Cli.Tests.Support;
+
+namespace Approvals.Cli.Tests.Running;
+
+/// <summary>
+/// Cuts the journals of released CLIs after each record, and resumes them with this CLI. Run with UPDATE_GOLDEN=1 after an intended change.
+/// </summary>
+[Trait("Tier", "System")]
+public sealed class ReleasedJournalTests(RealService service) : IClassFixture<RealService>
+{
+    private static readonly string Golden = Path.Combine(Built.Root, "tests/Approvals.Cli.Tests/Golden/released-journals.txt");
+
+    [Fact]
+    public async Task Journal_that_is_cut_after_any_record_resumes_as_in_the_golden_file()
+    {
+        string[] cuts = [.. await ResumeEachCutAsync("0.5.0"), .. await ResumeEachCutAsync("0.6.0")];
+
+        var text = string.Join('\n', cuts);
+        if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
+            await File.WriteAllTextAsync(Golden, text);
+        text.ShouldBe(await File.ReadAllTextAsync(Golden));
+    }
+
+    private async Task<string[]> ResumeEachCutAsync(string version)
+    {
+        using var whole = new ReleasedWorkflowRun(service, version);
+        var records = await whole.WriteJournalAsync(int.MaxValue);
+        var cuts = new string[records.Length];
+        await Parallel.ForAsync(0, records.Length, new ParallelOptions { MaxDegreeOfParallelism = 3 }, async (last, _) =>
+        {
+            using var run = new ReleasedWorkflowRun(service, version);
+            var kept = await run.WriteJournalAsync(last + 1);
+            kept.Select(Describe).ShouldBe(records.Take(last + 1).Select(Describe));
+            cuts[last] = $"== {version}, cut after record {last + 1}: {Describe(kept[last])}\n{await run.ResumeAsync()}";
+        });
+        return cuts;
+    }
+
+    private static string Describe(string line)
+    {
+        var record = JsonNode.Parse(line)!.AsObject();
+        if (record.ContainsKey("workflow"))
+            return "header";
+        if ((string)record["job"]! != "")
+            return $"{record["job"]} succeeded";
+        var (kind, value) = record.Single(member => member.Key != "job");
+        return $"{(value is JsonObject ? value["job"] : value)} {kind}";
+    }
+}
