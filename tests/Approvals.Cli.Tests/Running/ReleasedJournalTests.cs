@@ -19,7 +19,11 @@ public sealed class ReleasedJournalTests(RealService service) : IClassFixture<Re
         var text = string.Join('\n', cuts);
         if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
             await File.WriteAllTextAsync(Golden, text);
-        text.ShouldBe(await File.ReadAllTextAsync(Golden));
+        var expected = await File.ReadAllTextAsync(Golden);
+        // The message about the whole text is truncated, so a cut that differs is reported first.
+        foreach (var (found, wanted) in text.Split("\n\n").Zip(expected.Split("\n\n")))
+            found.ShouldBe(wanted);
+        text.ShouldBe(expected);
     }
 
     private async Task<string[]> ResumeEachCutAsync(string version)
@@ -42,6 +46,8 @@ public sealed class ReleasedJournalTests(RealService service) : IClassFixture<Re
         var record = JsonNode.Parse(line)!.AsObject();
         if (record.ContainsKey("workflow"))
             return "header";
+        if (record.ContainsKey("files"))
+            return $"{record["job"]} succeeded, with its files";
         if ((string)record["job"]! != "")
             return $"{record["job"]} succeeded";
         var (kind, value) = record.Single(member => member.Key != "job");

@@ -88,12 +88,15 @@ internal sealed partial class ReleasedWorkflowRun(RealService service, string ve
         var progress = run.Error.Replace(service.Url, "URL", StringComparison.Ordinal);
         progress = progress.Replace(scripts.Folder.Root, "FOLDER", StringComparison.Ordinal);
         progress = Ids().Replace(progress, id => NameOf(id.Value));
+        // Two approvals that are requested again at once report that in either order, so each job's lines are kept together.
+        var lines = progress.Split('\n').GroupBy(line => line.Split(':')[0], StringComparer.Ordinal).SelectMany(job => job);
         return $"""
             Exit code: {run.Exit}
             Jobs that ran: [{string.Join(", ", await File.ReadAllLinesAsync(ran))}]
             New requests: {CountByGate(created)}
             Left pending: {CountByGate(pending)}
-            {progress}
+            Order of votes and commands: [{string.Join(", ", Pauses().Matches(run.Error).Select(pause => pause.Groups["job"].Value))}]
+            {string.Join('\n', lines)}
             """;
 
         string NameOf(string id)
@@ -128,10 +131,10 @@ internal sealed partial class ReleasedWorkflowRun(RealService service, string ve
             }
 
             var pause = Pauses().Matches(shell.Error)[handled].Groups;
-            if (pause["job"].Success)
-                await ShellAsync($"echo > {pause["job"].Value}.pipe");
-            else
+            if (pause["request"].Success)
                 await scripts.Ann.ApproveAsync(pause["request"].Value);
+            else
+                await ShellAsync($"echo > {pause["job"].Value}.pipe");
         }
     }
 
@@ -149,7 +152,7 @@ internal sealed partial class ReleasedWorkflowRun(RealService service, string ve
     }
 
     [GeneratedRegex(
-        @"(?<job>\w+): running: working|approval (?<request>[0-9a-f-]{36}) is waiting",
+        @"(?<job>\w+): running: (working|approval (?<request>[0-9a-f-]{36}) is waiting)",
         RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Pauses();
 
