@@ -81,6 +81,49 @@ public sealed class WorkflowTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Result_that_lapses_while_an_earlier_dependency_runs_again_is_renewed_too()
+    {
+        var orchestrator = Orchestrator();
+        orchestrator.RegisterHandler("build", new Lapsing(ran, stillCounts: () => false));
+        orchestrator.RegisterHandler("token", new Lapsing(ran, stillCounts: () => ran.Count(job => job == "build") < 2));
+        Job[] jobs = [new("token", "token", []), new("build", "build", ["token"]), new("deploy", "note", ["build", "token"])];
+
+        (await orchestrator.ExecuteAsync(new Workflow("w", jobs))).Succeeded.ShouldBeTrue();
+
+        ran.ShouldBe(["token", "build", "build", "token", "deploy"]);
+    }
+
+    [Fact]
+    public async Task Slow_report_of_one_job_does_not_delay_the_others()
+    {
+        using var lastHasRun = new ManualResetEventSlim();
+        var slowHasEnded = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var hasSeenLast = false;
+        var orchestrator = new WorkflowOrchestrator(new WorkflowOptions { Progress = new Callback(OnProgress) });
+        orchestrator.RegisterHandler("now", (_, _) => Task.FromResult(JobResult.Success()));
+        orchestrator.RegisterHandler("later", async (_, _) =>
+        {
+            await slowHasEnded.Task;
+            return JobResult.Success();
+        });
+
+        Job[] jobs = [new("slow", "now", []), new("next", "later", []), new("last", "now", ["next"])];
+        await orchestrator.ExecuteAsync(new Workflow("w", jobs));
+
+        hasSeenLast.ShouldBeTrue();
+
+        void OnProgress(JobProgress report)
+        {
+            if (report is { JobId: "last", Stage: JobStage.Succeeded })
+                lastHasRun.Set();
+            if (report is not { JobId: "slow", Stage: JobStage.Succeeded })
+                return;
+            slowHasEnded.SetResult();
+            hasSeenLast = lastHasRun.Wait(Testing.Eventually.DefaultDeadline);
+        }
+    }
+
+    [Fact]
     public async Task Job_that_throws_fails_and_independent_jobs_go_on()
     {
         var workflow = new Workflow("w", [new Job("after", "note", ["bad", "good"]), new Job("bad", "throw", []), new Job("good", "note", [])]);
@@ -287,6 +330,22 @@ public sealed class WorkflowTests : IAsyncLifetime
             return Task.FromResult(JobResult.Success());
         });
         return orchestrator;
+    }
+
+    private sealed class Lapsing(List<string> ran, Func<bool> stillCounts) : IJobHandler
+    {
+        public bool StillCounts(JobResult result) => stillCounts();
+
+        public Task<JobResult> RunAsync(JobRun run, CancellationToken cancellationToken)
+        {
+            ran.Add(run.Job.Id);
+            return Task.FromResult(JobResult.Success());
+        }
+    }
+
+    private sealed class Callback(Action<JobProgress> report) : IProgress<JobProgress>
+    {
+        public void Report(JobProgress value) => report(value);
     }
 
     private sealed class Reports(List<JobProgress> list) : IProgress<JobProgress>

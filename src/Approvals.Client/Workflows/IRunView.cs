@@ -30,6 +30,9 @@ internal interface IRunView
     /// <summary>True if the job is among those that the gate's approvers see.</summary>
     bool Covers(Job gate, Job job);
 
+    /// <summary>True if an earlier process received this approval.</summary>
+    bool IsRestored(Grant grant);
+
     /// <summary>True if this run, or an earlier process of it, may have started the request.</summary>
     bool IsOwn(Guid request);
 }

@@ -13,8 +13,9 @@ internal abstract record JobState
     /// <summary>Runs after its dependencies. In a resumed run, that includes a job that failed, was skipped or was interrupted.</summary>
     public sealed record Due : JobState;
 
-    /// <summary>The results of its dependencies are tested, and the outdated ones run again.</summary>
-    public sealed record Refreshing : JobState;
+    /// <summary>Tests the results of its dependencies in order. An outdated one runs again before the next is tested.</summary>
+    /// <param name="Done">How many are done. A new result is not tested, because a result that never lasts would run forever.</param>
+    public sealed record Refreshing(int Done) : JobState;
 
     /// <summary>Waits for a gate that asks again, or for a freeze, another run or the server.</summary>
     public sealed record Waiting(Preparation Preparation) : JobState;
@@ -34,6 +35,9 @@ internal abstract record JobState
     /// <summary>The handler is running. The handler of a gate asks, and waits for the decision.</summary>
     public sealed record Running : JobState;
 
+    /// <summary>Reports its end, before anything follows from it.</summary>
+    public sealed record Reporting(Finished Next) : JobState;
+
     /// <summary>No step is in progress. Only a later job can change this state.</summary>
     public abstract record Ended : JobState;
 
@@ -42,9 +46,8 @@ internal abstract record JobState
     public sealed record Succeeded(JobResult Result) : Finished(Result);
 
     /// <summary>A gate that has its approval.</summary>
-    /// <param name="IsRestored">True if an earlier process received the approval.</param>
     /// <param name="IsUsed">True if this process has started a job under it.</param>
-    public sealed record Approved(JobResult Result, bool IsRestored, bool IsUsed = false) : Finished(Result);
+    public sealed record Approved(JobResult Result, bool IsUsed = false) : Finished(Result);
 
     /// <summary>The job has failed or was skipped.</summary>
     public sealed record Unsuccessful(JobResult Result) : Finished(Result);

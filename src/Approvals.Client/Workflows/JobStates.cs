@@ -29,6 +29,7 @@ internal sealed class JobStates(IEnumerable<Job> jobs, Func<Job, JobState> first
         return ((JobState.Finished)ended).Result;
     }
 
+    /// <summary>A new round begins if an ended job loses its result. A gate that becomes used keeps its result.</summary>
     public void Set(string id, JobState next)
     {
         var entry = entries[id];

@@ -7,13 +7,13 @@ internal abstract record Observation
     {
     }
 
-    /// <summary>The run has begun, or a step has ended that only waits.</summary>
+    /// <summary>The run has begun, or a step has ended that only waits or reports.</summary>
     public sealed record Woken : Observation;
 
     public sealed record HandlerSearched(bool IsFound) : Observation;
 
-    /// <param name="Outdated">The dependencies whose results no longer count.</param>
-    public sealed record Tested(IReadOnlyList<Step.Success> Outdated) : Observation;
+    /// <param name="Outdated">The first result that no longer counts; null if all do.</param>
+    public sealed record Tested(Step.Success? Outdated) : Observation;
 
     /// <param name="Grants">The same grants, each with its <see cref="Grant.Difference"/>.</param>
     public sealed record Compared(IReadOnlyList<Grant> Grants) : Observation;

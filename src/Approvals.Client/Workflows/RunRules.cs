@@ -27,9 +27,10 @@ internal static class RunRules
         (Recorded, HandlerSearched) => [Finish(run, job, JobResult.Failure(MissingHandler))],
 
         // Every other job runs once its dependencies have succeeded, and their results still count.
-        (Due due, Woken) => [WaitForDependencies(run, job, due) ?? Begin(run, job, isTested: false)],
-        (Refreshing refreshing, Tested tested) => [.. Repeat(run, tested.Outdated), Continue(job, refreshing)],
-        (Refreshing refreshing, Woken) => [WaitForDependencies(run, job, refreshing) ?? Begin(run, job, isTested: true)],
+        (Due due, Woken) => [WaitForDependencies(run, job, due) ?? Begin(run, job, tested: 0)],
+        (Refreshing, Tested { Outdated: { } outdated }) => Repeat(run, job, outdated),
+        (Refreshing, Tested) => [Continue(job, new Refreshing(job.Dependencies.Count))],
+        (Refreshing refreshing, Woken) => [WaitForDependencies(run, job, refreshing) ?? Begin(run, job, refreshing.Done)],
 
         // All of its approvals must be valid at the same time. So after any wait or renewal, it looks at all of them again.
         (Waiting waiting, Woken) => [CollectGrants(run, job, waiting.Preparation)],
@@ -43,6 +44,7 @@ internal static class RunRules
             HandleLapses(run, job, starting.Preparation, answered, isStart: true) ?? UseAndRun(run, job, starting.Preparation),
 
         (Running, Ran ran) => [Finish(run, job, ran.Result)],
+        (Reporting reporting, Woken) => [new(job, reporting.Next, new Step.Stop())],
         var (state, _) => throw new InvalidOperationException($"Job '{job.Id}' cannot observe {seen} in the state {state}."),
     };
 
@@ -82,13 +84,13 @@ internal static class RunRules
             return new Lapse.Temporary(grant, obstacle);
 
         var knownCause = grant.Difference is null ? null : CauseOf(grant.Difference);
-        var isFromBeforeResume = grant.State.IsRestored && !IsUsed(run, grant);
+        var isFromBeforeResume = run.IsRestored(grant) && !IsUsed(run, grant);
         return refusal.ErrorCode switch
         {
             ErrorCodes.Expired => new Lapse.AskAgain(grant, knownCause ?? Expiration, refusal),
             ErrorCodes.AlreadyCollected => new Lapse.AskAgain(grant, knownCause ?? "another run has used the approval", refusal),
             ErrorCodes.Revoked when run.AsksAgain && isFromBeforeResume => new Lapse.AskAgain(grant, "the approval was revoked", refusal),
-            // Any other revocation, a newer run, an erasure, and every refusal that this version does not know.
+            // Any other revocation, an erasure, an unknown refusal, or a newer run, which a new request would undo.
             _ => new Lapse.Final(grant, refusal),
         };
     }
@@ -104,7 +106,7 @@ internal static class RunRules
         var hasChanged = preparation.Grants.Any(grant => grant.Difference is not null);
         var compared = preparation.Grants.Where(grant => !IsUsed(run, grant) || (hasChanged && run.Covers(grant.Gate, job))).ToList();
         var moves = Resolve(run, job, preparation, lapses);
-        return [moves[0] with { CompareInFull = compared }, .. moves[1..]];
+        return [.. moves[..^1], moves[^1] with { CompareInFull = compared }];
     }
 
     /// <summary>A final refusal comes first, so that nobody is asked in vain. Asking comes before waiting.</summary>
@@ -129,8 +131,13 @@ internal static class RunRules
         return [.. gates, Continue(job, new Waiting(preparation with { Renewals = preparation.Renewals + 1 }))];
     }
 
-    private static Move[] FailGate(IRunView run, Job job, Grant grant, JobResult failure) =>
-        IsCurrent(run, grant) ? [Finish(run, grant.Gate, failure), Skip(job, grant.Gate.Id)] : [Skip(job, grant.Gate.Id)];
+    private static Move[] FailGate(IRunView run, Job job, Grant grant, JobResult failure)
+    {
+        // A gate fails only once, however many jobs are refused.
+        if (!IsCurrent(run, grant))
+            return [Skip(job, grant.Gate.Id)];
+        return [Finish(run, grant.Gate, failure), Skip(job, grant.Gate.Id, after: grant.Gate.Id)];
+    }
 
     /// <returns>Null if every dependency has a result.</returns>
     private static Move? WaitForDependencies(IRunView run, Job job, JobState state) => WaitFor(run, job, state, job.Dependencies);
@@ -152,25 +159,30 @@ internal static class RunRules
     }
 
     private static Move Restore(IRunView run, Job job, JobResult result) =>
-        new(job, StateAfterSuccess(run, job, result, isRestored: true), new Step.Stop(JobStage.Restored));
+        Report(job, StateAfterSuccess(run, job, result), JobStage.Restored);
 
-    /// <param name="isTested">A new result is not tested again, because a handler whose results never last would run forever.</param>
-    private static Move Begin(IRunView run, Job job, bool isTested)
+    /// <param name="tested">How many dependencies need no test.</param>
+    private static Move Begin(IRunView run, Job job, int tested)
     {
         if (FirstUnsuccessful(run, job.Dependencies) is { } failed)
             return Skip(job, failed);
         var results = ResultsOf(run, job.Dependencies);
-        var untested = results.Where(result => !isTested && run.StateOf(result.Key) is Succeeded)
-            .Select(result => new Step.Success(run.JobOf(result.Key), run.RoundOf(result.Key), result.Value))
+        var untested = job.Dependencies.Distinct(StringComparer.Ordinal).Skip(tested)
+            .Where(id => run.StateOf(id) is Succeeded)
+            .Select(id => new Step.Success(run.JobOf(id), run.RoundOf(id), results[id]))
             .ToList();
         if (untested.Count > 0)
-            return new Move(job, new Refreshing(), new Step.Test(untested));
+            return new Move(job, new Refreshing(tested), new Step.Test(untested));
         return CollectGrants(run, job, new Preparation(results));
     }
 
-    /// <summary>A job runs again only once, however many jobs find the same result outdated.</summary>
-    private static IEnumerable<Move> Repeat(IRunView run, IReadOnlyList<Step.Success> outdated) =>
-        outdated.Where(success => run.RoundOf(success.Job.Id) == success.Round).Select(success => Continue(success.Job, new Due()));
+    /// <summary>A dependency runs again only once, however many jobs find the same result outdated.</summary>
+    private static Move[] Repeat(IRunView run, Job job, Step.Success outdated)
+    {
+        var done = job.Dependencies.Distinct(StringComparer.Ordinal).TakeWhile(id => id != outdated.Job.Id).Count() + 1;
+        var own = Continue(job, new Refreshing(done));
+        return run.RoundOf(outdated.Job.Id) == outdated.Round ? [Continue(outdated.Job, new Due()), own] : [own];
+    }
 
     /// <summary>Waits for the newest result of each gate, and only then compares the files.</summary>
     private static Move CollectGrants(IRunView run, Job job, Preparation preparation)
@@ -232,7 +244,7 @@ internal static class RunRules
     private static Move[] UseAndRun(IRunView run, Job job, Preparation preparation)
     {
         var gates = preparation.Grants.Where(grant => IsCurrent(run, grant) && !IsUsed(run, grant))
-            .Select(grant => new Move(grant.Gate, grant.State with { IsUsed = true }, new Step.Stop(null)));
+            .Select(grant => new Move(grant.Gate, grant.State with { IsUsed = true }, new Step.Stop()));
         return [.. gates, Run(job, preparation)];
     }
 
@@ -242,18 +254,21 @@ internal static class RunRules
 
     private static Move Finish(IRunView run, Job job, JobResult result) => result.Status switch
     {
-        JobStatus.Succeeded => new(job, StateAfterSuccess(run, job, result, isRestored: false), new Step.Stop(JobStage.Succeeded)),
-        JobStatus.Skipped => new(job, new Unsuccessful(result), new Step.Stop(JobStage.Skipped)),
-        _ => new(job, new Unsuccessful(result), new Step.Stop(JobStage.Failed)),
+        JobStatus.Succeeded => Report(job, StateAfterSuccess(run, job, result), JobStage.Succeeded),
+        JobStatus.Skipped => Report(job, new Unsuccessful(result), JobStage.Skipped),
+        _ => Report(job, new Unsuccessful(result), JobStage.Failed),
     };
 
-    private static Move Skip(Job job, string failed) =>
-        new(job, new Unsuccessful(new JobResult(JobStatus.Skipped, $"'{failed}' did not succeed.")), new Step.Stop(JobStage.Skipped));
+    private static Move Skip(Job job, string failed, params string[] after) =>
+        Report(job, new Unsuccessful(new JobResult(JobStatus.Skipped, $"'{failed}' did not succeed.")), JobStage.Skipped, after);
 
-    private static Move Abort(Job job, Exception exception) => new(job, new Aborted(exception), new Step.Stop(null));
+    private static Move Report(Job job, Finished next, JobStage stage, params string[] after) =>
+        new(job, new Reporting(next), new Step.Report(stage, next.Result, after));
 
-    private static Finished StateAfterSuccess(IRunView run, Job job, JobResult result, bool isRestored) =>
-        run.IsApproval(job, result) ? new Approved(result, isRestored) : new Succeeded(result);
+    private static Move Abort(Job job, Exception exception) => new(job, new Aborted(exception), new Step.Stop());
+
+    private static Finished StateAfterSuccess(IRunView run, Job job, JobResult result) =>
+        run.IsApproval(job, result) ? new Approved(result) : new Succeeded(result);
 
     private static bool IsCurrent(IRunView run, Grant grant) => run.RoundOf(grant.Gate.Id) == grant.Round;
 
@@ -291,15 +306,15 @@ internal static class RunRules
         _ => "the approval is for other commands or files",
     };
 
-    /// <summary>If the server has refused nothing, the failure has the code of an expiry, which determines the CLI's exit code.</summary>
+    /// <summary>Unless another run has used the approval, the CLI exits as it does for an expiry.</summary>
     private static JobResult TooManyRenewals(Job job, Lapse.AskAgain lapse)
     {
-        var failure = lapse.Refusal;
-        failure ??= JobResult.Failure("An approved output or command has changed.") with { ErrorCode = ErrorCodes.Expired };
+        var failure = lapse.Refusal ?? JobResult.Failure("An approved output or command has changed.");
+        var code = failure.ErrorCode == ErrorCodes.AlreadyCollected ? ErrorCodes.AlreadyCollected : ErrorCodes.Expired;
         var advice = lapse.Cause == Expiration ? " Increase validForMs." : "";
         var reason = $"{failure.Reason} The approvals for '{job.Id}' were requested again {MaxRenewals} times, "
             + $"but were never all valid at the same time.{advice}";
-        return failure with { Reason = reason };
+        return failure with { Reason = reason, ErrorCode = code };
     }
 
     private abstract record Lapse

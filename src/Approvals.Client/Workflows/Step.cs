@@ -7,7 +7,7 @@ internal abstract record Step
     {
     }
 
-    /// <summary>Waits until these jobs have ended.</summary>
+    /// <summary>Waits until these jobs have ended. With none, the job continues immediately.</summary>
     public sealed record Wait(IReadOnlyList<string> Jobs) : Step;
 
     /// <summary>Waits for a gate that asks again.</summary>
@@ -21,7 +21,7 @@ internal abstract record Step
     /// <summary>Finds the <see cref="ApprovalJobHandler"/> that the handler of a restored gate wraps.</summary>
     public sealed record SearchHandler(IReadOnlyDictionary<string, JobResult> Dependencies) : Step;
 
-    /// <summary>Calls <see cref="IJobHandler.StillCounts"/>.</summary>
+    /// <summary>Calls <see cref="IJobHandler.StillCounts"/> for each result, until one is outdated.</summary>
     public sealed record Test(IReadOnlyList<Success> Successes) : Step;
 
     public sealed record Compare(IReadOnlyList<Grant> Grants) : Step;
@@ -37,8 +37,11 @@ internal abstract record Step
     public sealed record Run(Preparation Preparation) : Step;
 
     /// <summary>Reports how the job has ended. After a failure, the requests that no remaining job needs are cancelled.</summary>
-    /// <param name="Stage">Null if there is nothing to report.</param>
-    public sealed record Stop(JobStage? Stage) : Step;
+    /// <param name="After">The jobs whose ends are reported first.</param>
+    public sealed record Report(JobStage Stage, JobResult Result, IReadOnlyList<string> After) : Step;
+
+    /// <summary>Does nothing, because the job has ended.</summary>
+    public sealed record Stop : Step;
 
     /// <param name="Round">See <see cref="IRunView.RoundOf"/>.</param>
     public sealed record Success(Job Job, int Round, JobResult Result);

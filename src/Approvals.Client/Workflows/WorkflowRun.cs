@@ -70,14 +70,15 @@ internal sealed class WorkflowRun : IRunView, IDisposable
         await PrepareAsync().ConfigureAwait(false);
         var order = workflow.InOrder().ToList();
         var reports = Task.WhenAll(order.ConvertAll(ReportResultAsync));
+        var first = stop.IsCancellationRequested ? new Observation.Threw(new TaskCanceledException(null, null, stop.Token)) : Woken;
         foreach (var job in order)
-            observations.Writer.TryWrite((job, Woken));
+            observations.Writer.TryWrite((job, first));
 
         // A cancelled run continues until every step has ended, because a command needs time to stop.
         while (!states.HaveAllEnded)
         {
             var (job, seen) = await observations.Reader.ReadAsync(CancellationToken.None).ConfigureAwait(false);
-            await ApplyAsync(job, seen).ConfigureAwait(false);
+            Apply(job, seen);
         }
 
         await reports.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -118,6 +119,10 @@ internal sealed class WorkflowRun : IRunView, IDisposable
 
     bool IRunView.Covers(Job gate, Job job) => results.Covers(gate.Id, job.Id);
 
+    bool IRunView.IsRestored(Grant grant) =>
+        journal.Restored.Succeeded.TryGetValue(grant.Gate.Id, out var record)
+        && ApprovalOutput.Find(record.ToResult())?.ApprovalId == grant.Request;
+
     bool IRunView.IsOwn(Guid request) => reporter.IsOwn(request);
 
     private async Task PrepareAsync()
@@ -131,15 +136,15 @@ internal sealed class WorkflowRun : IRunView, IDisposable
             results.Use(record.Job, record.Approvals);
         foreach (var job in workflow.Jobs.Where(job => gates.Contains(job) && !handlerCalls.GatesJobs(job)))
             progress.Say(job, "warning: this approval gates no job. Add it to the 'dependencies' of the jobs it is for.");
-        stop.Token.ThrowIfCancellationRequested();
     }
 
-    private async Task ApplyAsync(Job job, Observation seen)
+    /// <summary>Calls no handler and no callback, so that a slow one delays only its own job.</summary>
+    private void Apply(Job job, Observation seen)
     {
         try
         {
             foreach (var move in RunRules.Next(this, job, seen))
-                await MakeAsync(move).ConfigureAwait(false);
+                Make(move);
         }
         catch (Exception failure) when (seen is not Observation.Threw)
         {
@@ -147,30 +152,19 @@ internal sealed class WorkflowRun : IRunView, IDisposable
         }
     }
 
-    private async Task MakeAsync(Move move)
+    private void Make(Move move)
     {
+        var (job, state, step) = move;
         foreach (var grant in move.CompareInFull)
             subjects.Forget(grant.State.Result);
-        // The loop performs a stop itself, so that a job's end is reported before anything that follows from it.
-        if (move.Step is Step.Stop stopping)
-            await StopAsync(move.Job, move.State, stopping.Stage).ConfigureAwait(false);
-        states.Set(move.Job.Id, move.State);
-        if (move.Step is Step.Stop)
+        if (step is Step.Stop && gateCalls.Remove(job.Id, out var ended))
+            ended.End((state as JobState.Finished)?.Result.Status);
+        states.Set(job.Id, state);
+        if (step is Step.Stop)
             return;
 
-        var calls = CallsOf(move.Job);
-        _ = Task.Run(() => ObserveAsync(move.Job, move.Step, calls), CancellationToken.None);
-    }
-
-    private async Task StopAsync(Job job, JobState state, JobStage? stage)
-    {
-        var result = (state as JobState.Finished)?.Result;
-        if (stage is not null)
-            progress.ReportEnd(job, stage.Value, result!);
-        if (state is JobState.Unsuccessful)
-            await demand.BlockAsync(job.Id).ConfigureAwait(false);
-        if (gateCalls.Remove(job.Id, out var calls))
-            calls.End(result?.Status);
+        var calls = CallsOf(job);
+        _ = Task.Run(() => ObserveAsync(job, step, calls), CancellationToken.None);
     }
 
     private async Task ObserveAsync(Job job, Step step, GateCalls calls)
@@ -205,8 +199,8 @@ internal sealed class WorkflowRun : IRunView, IDisposable
                 var isFound = await handlerCalls.TryFindHandlerAsync(job, search.Dependencies).ConfigureAwait(false);
                 return new Observation.HandlerSearched(isFound);
             case Step.Test test:
-                var outdated = test.Successes.Where(one => !handlerCalls.Handlers[one.Job.Type].StillCounts(one.Result));
-                return new Observation.Tested([.. outdated]);
+                var outdated = test.Successes.FirstOrDefault(one => !handlerCalls.Handlers[one.Job.Type].StillCounts(one.Result));
+                return new Observation.Tested(outdated);
             case Step.Compare compare:
                 var next = gates.Contains(job) ? null : job;
                 return new Observation.Compared([.. compare.Grants.Select(one => one with { Difference = subjects.Compare(one, next) })]);
@@ -219,6 +213,12 @@ internal sealed class WorkflowRun : IRunView, IDisposable
                 return Woken;
             case Step.Run run:
                 return new Observation.Ran(await handlerCalls.RunAsync(job, run.Preparation).ConfigureAwait(false));
+            case Step.Report report:
+                await Task.WhenAll(report.After.Select(states.WhenEndedAsync)).ConfigureAwait(false);
+                progress.ReportEnd(job, report.Stage, report.Result);
+                if (report.Result.Status != JobStatus.Succeeded)
+                    await demand.BlockAsync(job.Id).ConfigureAwait(false);
+                return Woken;
             default:
                 throw new ArgumentOutOfRangeException(nameof(step));
         }
