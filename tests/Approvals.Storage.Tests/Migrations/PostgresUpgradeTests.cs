@@ -118,7 +118,9 @@ public sealed class PostgresUpgradeTests : JournalContract
 
         await Schema.PrepareAsync(default);
 
-        var built = (await Database.QueryAsync(Indexes)).Select(row => row[0]).Except(ofRelease);
+        var afterUpgrade = (await Database.QueryAsync(Indexes)).Select(row => row[0]).ToList();
+        ofRelease.ShouldBeSubsetOf(afterUpgrade);
+        var built = afterUpgrade.Except(ofRelease);
         built.Select(definition => ((string)definition!).Split(' ')[2])
             .ShouldBe(IndexChanges.AddedIn(SqlDialect.Postgres).Select(index => index.Name), ignoreOrder: true);
         ofRelease.Count.ShouldBeLessThan(ofNewDatabase.Count);
