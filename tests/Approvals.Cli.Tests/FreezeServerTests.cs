@@ -48,7 +48,7 @@ public sealed class FreezeServerTests(RealService service) : IClassFixture<RealS
         await OutputOfAsync(Operator, "approve", feature);
 
         (await OutputOfAsync(Requester, "freeze", "schedule", "list")).ShouldContain("active now");
-        (await RowsAsync("--all")).Length.ShouldBeGreaterThan(8);
+        (await OutputOfAsync(Requester, "freeze", "list", "-o", "json")).Split("Weekend").Length.ShouldBeGreaterThan(9);
         var current = (await RowsAsync()).ShouldHaveSingleItem();
         current.ShouldContain("active (weekly)");
         (await OutputOfAsync(Operator, "freeze", "schedule", "remove", schedule, "--dry-run")).ShouldContain("Feature");
@@ -60,10 +60,10 @@ public sealed class FreezeServerTests(RealService service) : IClassFixture<RealS
         await OutputOfAsync(Requester, "wait", feature);
         (await RowsAsync()).ShouldHaveSingleItem().ShouldContain("planned (weekly)");
         await OutputOfAsync(Operator, "freeze", "schedule", "remove", schedule[^8..]);
-        (await RowsAsync("--all")).ShouldBeEmpty();
+        (await RowsAsync()).ShouldBeEmpty();
 
-        async Task<string[]> RowsAsync(params string[] options) => Array.FindAll(
-            (await OutputOfAsync(Requester, ["freeze", "list", .. options])).Split('\n'),
+        async Task<string[]> RowsAsync() => Array.FindAll(
+            (await OutputOfAsync(Requester, "freeze", "list")).Split('\n'),
             row => row.Contains("Weekend", StringComparison.Ordinal));
     }
 

@@ -42,13 +42,12 @@ internal static class FreezeCommands
 
     private static Command List(Session session)
     {
-        var all = new Option<bool>("--all") { Description = "Also list the later occurrences of weekly schedules." };
-        var command = new Command("list", "List current and planned freezes, with one occurrence of each schedule.") { all };
+        var command = new Command("list", "List current and planned freezes, with one occurrence of each schedule.");
         command.SetAction(async (parsed, cancellationToken) =>
         {
             var freezes = (await session.Api(parsed).GetAsync(Route, AnswerJson.Default.FreezeList, cancellationToken)).Items;
             // The server lists the earliest freeze first.
-            var shown = parsed.GetValue(all) ? freezes : freezes.DistinctBy(freeze => freeze.ScheduleId ?? freeze.Id);
+            var shown = freezes.DistinctBy(freeze => freeze.ScheduleId ?? freeze.Id);
             if (freezes.Count == 0)
                 session.Confirm(parsed, "There are no current or planned freezes.");
             else
