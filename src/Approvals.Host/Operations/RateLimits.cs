@@ -39,28 +39,19 @@ public static class RateLimits
 
     private static Task RefuseAsync(HttpContext context, RateLimitPolicy policy, int seconds)
     {
-        if (!context.Request.IsApiCall() && context.Request.WantsPage())
+        if (RefusalPage.IsWantedBy(context.Request))
             return AnswerPersonAsync(context, policy, seconds);
         var whose = context.GetCaller() is null ? "each unauthenticated IP address" : "each caller";
         var problem = new Problem(ErrorKind.RateLimited, $"Rate limit exceeded: {whose} can make {policy.Permits} requests per minute. Try again in {seconds} s.") { RetryAfter = seconds, Limit = policy };
         return problem.ExecuteAsync(context);
     }
 
-    /// <summary>
-    /// Not one of our pages, because rendering it would cost more than the request that is refused. The scripts of our pages look for the class
-    /// <c>error</c>, show the heading and the text, and keep what the person typed.
-    /// </summary>
     private static Task AnswerPersonAsync(HttpContext context, RateLimitPolicy policy, int seconds)
     {
-        var response = context.Response;
-        response.StatusCode = StatusCodes.Status429TooManyRequests;
-        response.ContentType = "text/html; charset=utf-8";
-        response.Headers.RetryAfter = seconds.ToString(CultureInfo.InvariantCulture);
-        policy.AddTo(response.Headers, left: 0, seconds);
-        return response.WriteAsync(
-            "<!doctype html><html lang=\"en\"><meta charset=\"utf-8\"><meta name=\"viewport\" content=\"width=device-width\"><title>Too many requests</title>"
-            + $"<main><section class=\"error\"><h1>Too many requests</h1><p>No changes were made. Try again in {seconds} seconds.</p></section></main></html>",
-            context.RequestAborted);
+        context.Response.Headers.RetryAfter = seconds.ToString(CultureInfo.InvariantCulture);
+        policy.AddTo(context.Response.Headers, left: 0, seconds);
+        var text = $"No changes were made. Try again in {seconds} seconds.";
+        return RefusalPage.WriteAsync(context, StatusCodes.Status429TooManyRequests, "Too many requests", text);
     }
 
     /// <summary>

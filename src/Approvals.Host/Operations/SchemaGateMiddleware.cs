@@ -10,6 +10,14 @@ public static class SchemaGateMiddleware
     public static void UseSchemaGate(this WebApplication app)
     {
         var schema = app.Services.GetRequiredService<SchemaGate>();
-        app.Use((context, next) => schema.IsOpen || context.Request.IsProbe() ? next(context) : Problems.NotPrepared.ExecuteAsync(context));
+        app.Use((context, next) => schema.IsOpen || context.Request.IsProbe() ? next(context) : RefuseAsync(context));
+    }
+
+    private static Task RefuseAsync(HttpContext context)
+    {
+        var problem = Problems.NotPrepared;
+        if (!RefusalPage.IsWantedBy(context.Request))
+            return problem.ExecuteAsync(context);
+        return RefusalPage.WriteAsync(context, StatusCodes.Status503ServiceUnavailable, "Approvals is not ready", problem.Detail);
     }
 }

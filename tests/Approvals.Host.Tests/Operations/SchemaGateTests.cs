@@ -36,6 +36,10 @@ public sealed class SchemaGateTests
             (await refused.Content.ReadAsStringAsync()).ShouldContain("is being upgraded");
         }
 
+        client.DefaultRequestHeaders.Add("Accept", "text/html");
+        using var page = await client.GetAsync("/");
+        (page.StatusCode, page.Content.Headers.ContentType?.MediaType).ShouldBe((HttpStatusCode.ServiceUnavailable, "text/html"));
+        (await page.Content.ReadAsStringAsync()).ShouldContain("is being upgraded");
         (await CountNodesAsync(database)).ShouldBe(0);
 
         upgrade.HasEnded = true;
