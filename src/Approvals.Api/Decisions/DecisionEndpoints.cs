@@ -30,6 +30,7 @@ public static class DecisionEndpoints
             .ProducesProblem(ErrorKind.Expired).WithResponseHeader("410", StatusHeader, "The value is expired.")
             .ProducesProblem(ErrorKind.Frozen).WithResponseHeader("409", StatusHeader, "The value is pending.")
             .Produces(204, "The request is still pending. Poll again.").WithResponseHeader("204", "ETag", ResponseHeader.Version)
+            .WithHeader(KnownVersionHeader, "Return 204 as soon as the pending request has a later version.")
             .WithQuery("wait", "How long to wait for a decision, in seconds, from 0 to 60. Defaults to 0.");
         approvals.MapGet("/{id}/gate", Gate).WithName("Gate").WithSummary("Waits for the decision and reports it as an HTTP status code, for workflow engines "
             + "that cannot read the body. An unknown approval returns 410 without an Approval-Status header.")
