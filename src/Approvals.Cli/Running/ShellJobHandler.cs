@@ -71,6 +71,9 @@ internal sealed class ShellJobHandler(
         return pins.Digests;
     }
 
+    public string? ReadCommittedTree() =>
+        choices.IsExempt(".") ? null : git.TryRead(Environment.CurrentDirectory, "rev-parse", "--verify", "--quiet", "HEAD^{tree}");
+
     public IEnumerable<string> ScriptsOf(Job job) => JobFiles.CodeOf(CommandOf(job) ?? "")
         .Where(file => file.UnpinnedReason is null && !choices.IsUnpinned(file.Path))
         .Select(file => file.Path);
@@ -83,9 +86,11 @@ internal sealed class ShellJobHandler(
             return JobResult.Success();
         }
 
+        // A later line must not run after an earlier one has failed.
+        var flags = text.Trim().Contains('\n', StringComparison.Ordinal) ? "-ec" : "-c";
         var shell = OperatingSystem.IsWindows()
             ? new CommandJobHandler("cmd.exe", "/d", "/c", text)
-            : new CommandJobHandler("/bin/sh", "-c", text) { StopSignal = signals.ChooseAsync };
+            : new CommandJobHandler("/bin/sh", flags, text) { StopSignal = signals.ChooseAsync };
         var result = await shell.RunAsync(run, cancellationToken);
         // A success must reach the journal, or a resumed run would repeat the job.
         if (result.Status != JobStatus.Succeeded)

@@ -17,6 +17,8 @@ internal sealed class HandlerCalls(
 
     public required OutputFiles OutputFiles { get; init; }
 
+    public required CheckoutMoves Checkout { get; init; }
+
     public required RunProgress Progress { get; init; }
 
     public required bool AskAgain { get; init; }
@@ -35,6 +37,8 @@ internal sealed class HandlerCalls(
         demand.Start(job.Id);
         results.Use(job.Id, requests);
         Progress.ReportStart(job);
+        if (Checkout.IsOutdated(job))
+            Progress.Say(job, "another commit is checked out, so this job runs again");
 
         JsonElement? wrapped = null;
         var run = new JobRun(workflow.Id, journal.RunId, job, preparation.Dependencies)
@@ -45,6 +49,7 @@ internal sealed class HandlerCalls(
             OnApproved = gates.IsDirect(job) ? null : output => wrapped = output,
         };
         var result = await HandleAsync(run).ConfigureAwait(false);
+        Checkout.AcceptWorkOf(job);
         if (result.Status != JobStatus.Succeeded)
         {
             await run.Attempt.FailAsync(stop).ConfigureAwait(false);

@@ -14,6 +14,9 @@ internal interface IFileJobHandler
     Dictionary<string, string> ReadNamedFiles(Job job, CancellationToken cancellationToken) =>
         Pin(new CoveredJobs([job], []), cancellationToken)?.Digests ?? [];
 
+    /// <summary>Identifies the content of the commit that is checked out; null if the handler pins no checkout.</summary>
+    string? ReadCommittedTree() => null;
+
     /// <summary>The paths of the pinned scripts that a job would run now.</summary>
     IEnumerable<string> ScriptsOf(Job job);
 }

@@ -21,6 +21,8 @@ internal sealed record JournalLine(string Job = "", JsonElement? Output = null, 
 
     public string? Failed { get; init; }
 
+    public CheckoutRecord? Checkout { get; init; }
+
     public static JournalLine Of(JournalRecord record) => record switch
     {
         SuccessRecord success => new(success.Job, success.Output, success.Approvals.Count == 0 ? null : success.Approvals)
@@ -33,6 +35,7 @@ internal sealed record JournalLine(string Job = "", JsonElement? Output = null, 
         StartRecord start => new() { Started = start },
         ProcessRecord process => new() { Process = process },
         FailureRecord failure => new() { Failed = failure.Job },
+        CheckoutRecord checkout => new() { Checkout = checkout },
         _ => throw new ArgumentOutOfRangeException(nameof(record)),
     };
 
@@ -43,6 +46,7 @@ internal sealed record JournalLine(string Job = "", JsonElement? Output = null, 
         { Started: { } start } => start,
         { Process: { } process } => process,
         { Failed: { } job } => new FailureRecord(job),
+        { Checkout: { } checkout } => checkout,
         _ => new SuccessRecord(Job, Output, Approvals ?? ReadOnlyDictionary<string, Guid>.Empty)
         {
             WrappedOutput = WrappedOutput,

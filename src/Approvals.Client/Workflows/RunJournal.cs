@@ -41,6 +41,9 @@ internal sealed class RunJournal : IDisposable
 
     public RunState Current => current;
 
+    /// <summary>True if this process has started a command that has no recorded end.</summary>
+    public bool HasRunningCommand => current.Open.Values.Except(Restored.Open.Values).Any();
+
     /// <summary>Called if a record cannot be written.</summary>
     public Action? OnWriteFailure { get; set; }
 

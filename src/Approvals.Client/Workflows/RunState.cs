@@ -22,6 +22,12 @@ internal sealed record RunState
     /// <summary>The attempts without a recorded end that another attempt has followed.</summary>
     public ImmutableList<StartRecord> Repeated { get; private init; } = [];
 
+    /// <summary>The latest <see cref="CheckoutRecord.Tree"/>; null if none is recorded.</summary>
+    public string? Tree { get; private init; }
+
+    /// <summary>The jobs that last succeeded before the checkout was changed outside the run.</summary>
+    public ImmutableHashSet<string> BeforeMove { get; private init; } = [];
+
     public RunState With(JournalRecord record) => record switch
     {
         SubjectRecord subject => this with
@@ -42,7 +48,13 @@ internal sealed record RunState
         },
         ProcessRecord process => this with { Processes = Processes.SetItem(process.Job, process) },
         FailureRecord failure => this with { Open = Open.Remove(failure.Job) },
-        SuccessRecord success => this with { Succeeded = Succeeded.SetItem(success.Job, success), Open = Open.Remove(success.Job) },
+        SuccessRecord success => this with
+        {
+            Succeeded = Succeeded.SetItem(success.Job, success),
+            Open = Open.Remove(success.Job),
+            BeforeMove = BeforeMove.Remove(success.Job),
+        },
+        CheckoutRecord checkout => this with { Tree = checkout.Tree, BeforeMove = checkout.Outdates ? [.. Succeeded.Keys] : BeforeMove },
         _ => throw new ArgumentOutOfRangeException(nameof(record)),
     };
 }

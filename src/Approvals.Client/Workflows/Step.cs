@@ -21,7 +21,7 @@ internal abstract record Step
     /// <summary>Finds the <see cref="ApprovalJobHandler"/> that the handler of a restored gate wraps.</summary>
     public sealed record SearchHandler(IReadOnlyDictionary<string, JobResult> Dependencies) : Step;
 
-    /// <summary>Calls <see cref="IJobHandler.StillCounts"/> for each result, until one is outdated.</summary>
+    /// <summary>Finds the first result that is outdated, by <see cref="CheckoutMoves"/> or <see cref="IJobHandler.StillCounts"/>.</summary>
     public sealed record Test(IReadOnlyList<Success> Successes) : Step;
 
     public sealed record Compare(IReadOnlyList<Grant> Grants) : Step;

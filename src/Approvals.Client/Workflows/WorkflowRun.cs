@@ -21,6 +21,7 @@ internal sealed class WorkflowRun : IRunView, IDisposable
     private readonly ApprovalDemand demand;
     private readonly ApprovalResults results;
     private readonly ApprovalSubjects subjects;
+    private readonly CheckoutMoves checkout;
     private readonly ResultReporter reporter;
     private readonly RunProgress progress;
     private readonly HandlerCalls handlerCalls;
@@ -50,11 +51,13 @@ internal sealed class WorkflowRun : IRunView, IDisposable
         progress = new RunProgress(workflow, journal.RunId, options, gates, IsFinished);
         var outputFiles = new OutputFiles(workflow.Jobs, handlers, journal, stop.Token);
         subjects = new ApprovalSubjects(jobs, handlers, results, outputFiles, journal, stop.Token);
+        checkout = new CheckoutMoves(workflow, handlers, gates, demand, journal);
         reporter = new ResultReporter(results, gates, progress.Say, stop.Token);
         handlerCalls = new HandlerCalls(workflow, journal, gates, demand, results, subjects, stop.Token)
         {
             Handlers = handlers,
             OutputFiles = outputFiles,
+            Checkout = checkout,
             Progress = progress,
             AskAgain = options.AskAgain,
             IsOwn = reporter.IsOwn,
@@ -91,7 +94,7 @@ internal sealed class WorkflowRun : IRunView, IDisposable
     /// <summary>Cancels the run if this process has started a command that has not ended.</summary>
     public bool TryStopCommands()
     {
-        if (!journal.Current.Open.Values.Except(journal.Restored.Open.Values).Any())
+        if (!journal.HasRunningCommand)
             return false;
         _ = stop.CancelAsync();
         return true;
@@ -130,6 +133,7 @@ internal sealed class WorkflowRun : IRunView, IDisposable
         // Nobody is asked, and no concurrency group is freed, while an earlier command is still running.
         if (journal.MayBeResumed)
             await new EarlierAttempts(workflow, journal).WaitAsync(progress.Say, stop.Token).ConfigureAwait(false);
+        checkout.LookForMove();
         foreach (var job in workflow.Jobs.Where(job => journal.Find(job.Id) is not null))
             demand.Start(job.Id);
         foreach (var record in journal.Restored.Succeeded.Values)
@@ -199,8 +203,9 @@ internal sealed class WorkflowRun : IRunView, IDisposable
                 var isFound = await handlerCalls.TryFindHandlerAsync(job, search.Dependencies).ConfigureAwait(false);
                 return new Observation.HandlerSearched(isFound);
             case Step.Test test:
-                var outdated = test.Successes.FirstOrDefault(one => !handlerCalls.Handlers[one.Job.Type].StillCounts(one.Result));
-                return new Observation.Tested(outdated);
+                if (gates.Contains(job))
+                    checkout.LookForMove();
+                return new Observation.Tested(test.Successes.FirstOrDefault(IsOutdated));
             case Step.Compare compare:
                 var next = gates.Contains(job) ? null : job;
                 return new Observation.Compared([.. compare.Grants.Select(one => one with { Difference = subjects.Compare(one, next) })]);
@@ -223,6 +228,9 @@ internal sealed class WorkflowRun : IRunView, IDisposable
                 throw new ArgumentOutOfRangeException(nameof(step));
         }
     }
+
+    private bool IsOutdated(Step.Success success) =>
+        checkout.IsOutdated(success.Job) || !handlerCalls.Handlers[success.Job.Type].StillCounts(success.Result);
 
     private async Task<T> WatchAsync<T>(IReadOnlyList<Step.Success> approvals, Func<Task<T>> wait)
     {

@@ -39,7 +39,7 @@ public static class ExecutionFacts
         {
             var files = List(execution.ChangedFiles!, execution.MoreChangedFiles ?? 0);
             var values = request.Context.Parse().Members().Any() ? " The values in this request come from before the change." : "";
-            yield return $"Files changed during this run: {files}.{values}";
+            yield return $"Files changed during this run: {files}.{values} Jobs that ran before the change used the earlier files.";
         }
 
         if (request.Execution?.InterruptedJobs is { Count: > 0 } jobs)

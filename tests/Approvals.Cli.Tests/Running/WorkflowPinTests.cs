@@ -1,4 +1,5 @@
 using Approvals.Cli.Tests.Support;
+using Approvals.Testing;
 
 namespace Approvals.Cli.Tests.Running;
 
@@ -155,6 +156,68 @@ public sealed class WorkflowPinTests(RealService service) : IClassFixture<RealSe
         revoked.Error.ShouldContain("resume the run with --ask-again");
         (revoked.Exit, resumed.Exit).ShouldBe((14, 0), resumed.Error);
     }
+
+    [Fact]
+    public async Task Fix_that_is_committed_after_a_rejection_is_built_before_it_is_requested()
+    {
+        WriteBuildAndShip();
+        using var first = scripts.Start(Checkout + Command);
+        await scripts.Ann.RejectAsync(await Approver.IdInAsync(first));
+        (await first.EndAsync()).Exit.ShouldBe(10);
+
+        var (resumed, _) = await scripts.ApproveAfterAsync($"echo fixed > deploy.sh; {Commit}; {Command} --ask-again", "true");
+
+        resumed.Error.ShouldContain("build: running: another commit is checked out");
+        resumed.Error.ShouldContain("ship: running: fixed");
+        resumed.Error.ShouldContain("notify: already succeeded");
+    }
+
+    [Fact]
+    public async Task Fix_that_is_committed_during_the_wait_is_built_before_it_is_requested()
+    {
+        WriteBuildAndShip();
+        using var shell = scripts.Start(Checkout + Command);
+        var first = await Approver.IdInAsync(shell);
+        await Eventually.Async(() => shell.Error.Contains("notify: succeeded", StringComparison.Ordinal));
+        await scripts.RunAsync($"echo fixed > deploy.sh; {Commit}");
+
+        await scripts.Ann.ApproveAsync(first);
+        await scripts.Ann.ApproveAsync(await Approver.NextIdInAsync(shell, first));
+
+        (await shell.EndAsync()).Error.ShouldContain("ship: running: fixed");
+    }
+
+    [Fact]
+    public async Task Commit_of_the_run_itself_repeats_no_job()
+    {
+        Write(
+            Job("build", "", "echo built"), Job("bump", "build", $"echo 2 >> deploy.sh; {Commit}"),
+            $"id: gate, dependencies: [build, bump], {Gate}", Job("ship", "gate, build", "printenv READY"));
+        var (failed, _) = await scripts.ApproveAfterAsync(Checkout + Command, "true");
+
+        var resumed = await scripts.RunAsync($"READY=1 {Command}");
+
+        resumed.Exit.ShouldBe(0, resumed.Error);
+        (failed.Error + resumed.Error).Split("build: started").Length.ShouldBe(2);
+    }
+
+    [Theory]
+    [InlineData(@"false\necho deployed", 1)]
+    [InlineData(@"set +e\nfalse\necho deployed", 0)]
+    [InlineData(@"false; echo deployed\n", 0)]
+    public async Task Command_of_several_lines_stops_at_the_first_failure(string command, int exit)
+    {
+        Write($"id: deploy, type: sh, config: {{run: \"{command}\"}}");
+
+        var run = await scripts.RunAsync(Command);
+
+        (run.Exit, run.Error.Contains("running: deployed", StringComparison.Ordinal)).ShouldBe((exit, exit == 0), run.Error);
+    }
+
+    /// <summary>No approval depends on <c>notify</c>, and the approval depends on <c>build</c> only indirectly.</summary>
+    private void WriteBuildAndShip() => Write(
+        Job("notify", "", "true"), Job("build", "", "cp deploy.sh out/built"), Job("test", "build", "echo"),
+        $"id: gate, dependencies: [test], {Gate}", Job("ship", "gate", "cat out/built"));
 
     private static string Job(string id, string after, string run) =>
         $"id: {id}, type: sh, dependencies: [{after}], config: {{run: '{run}'}}";

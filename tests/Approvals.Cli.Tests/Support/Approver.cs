@@ -40,6 +40,13 @@ internal sealed partial class Approver(RealService service) : IDisposable
         answer.IsSuccessStatusCode.ShouldBeTrue(await answer.Content.ReadAsStringAsync());
     }
 
+    public async Task RejectAsync(string id)
+    {
+        using var body = new StringContent("""{"reason": "Fix it"}""", null, "application/json");
+        using var response = await http.PostAsync($"{id}/reject", body);
+        response.EnsureSuccessStatusCode();
+    }
+
     public void Dispose() => http.Dispose();
 
     [GeneratedRegex("/approvals/(?<id>[0-9a-f-]{36})", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
