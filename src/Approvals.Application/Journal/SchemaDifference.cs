@@ -5,6 +5,10 @@ namespace Approvals.Application.Journal;
 /// <param name="Newer">A newer version has applied them, and this version can work with them.</param>
 public sealed record SchemaDifference(IReadOnlyList<string> Missing, IReadOnlyList<string> Newer)
 {
+    /// <summary>For a command that needs an existing database. It has usually not read the settings of the server.</summary>
+    public const string NotFound =
+        "Database not found. Check Database:ConnectionString and the working directory, or pass the server's settings with --env-file.";
+
     /// <summary>True if the database does not exist, or has no schema yet.</summary>
     public bool IsDatabaseNew { get; init; }
 

@@ -1,3 +1,4 @@
+using Approvals.Application.Journal;
 using Approvals.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
 
@@ -15,7 +16,7 @@ public static class SqliteBackup
         if (database.UnfinishedRestore is { } unfinished)
             throw new SchemaException(unfinished);
         if (!database.Exists)
-            throw new SchemaException("Database not found. Check Database:ConnectionString and the working directory.");
+            throw new SchemaException(SchemaDifference.NotFound);
         var target = Path.GetFullPath(path);
         CheckTarget(target, database.FilePath);
         using var source = Open(database.FilePath);

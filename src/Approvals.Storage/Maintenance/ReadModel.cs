@@ -32,6 +32,8 @@ public static class ReadModel
         var schema = await services.GetRequiredService<ISchema>().CompareAsync(cancellationToken);
         if (!isCheck && schema.Retirement is { } retirement)
             throw new SchemaException(retirement.Refusal);
+        if (schema.IsDatabaseNew)
+            throw new SchemaException(SchemaDifference.NotFound);
         if (!schema.IsNone)
             throw new SchemaException("The database schema does not match this server version. Run 'db migrate' first, or use the newer server version if the schema is newer.");
         var database = services.GetRequiredService<SqlDatabase>();

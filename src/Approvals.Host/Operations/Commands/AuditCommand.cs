@@ -133,7 +133,10 @@ internal static class AuditCommand
         }
         catch (JournalUnavailableException)
         {
-            if ((await services.GetRequiredService<ISchema>().CompareAsync(CancellationToken.None)).Missing.Count > 0)
+            var schema = await services.GetRequiredService<ISchema>().CompareAsync(CancellationToken.None);
+            if (schema.IsDatabaseNew)
+                throw new SchemaException(SchemaDifference.NotFound);
+            if (schema.Missing.Count > 0)
                 throw new SchemaException("The database schema does not match this server version. Run 'db migrate' first.");
             throw;
         }
