@@ -121,6 +121,9 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
             ResultOutcome.Failed => ("already ran", $" and failed{AttemptText.AfterOutcome(last)}."),
             _ => ("already ran", $" and succeeded{AttemptText.AfterOutcome(last)}."),
         };
+        // Without a concurrency value, nothing else tells staging from production.
+        if (RunIdentity.HasCommand(approval.Request) && approval.Request.Concurrency is null)
+            detail += " Environment variables, which can select another target, are not compared.";
         return new RequestNotice($"{subject} {verb}") { At = RunTimeOf(last), Detail = detail, Related = last.Id };
     }
 
