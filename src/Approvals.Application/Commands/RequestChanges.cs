@@ -35,7 +35,7 @@ internal static class RequestChanges
         change.After["reason"] = reason;
         if (command is ApprovalCommand.Override { Inputs: { } inputs })
             change.After["inputs"] = JsonNode.Parse(inputs.Text);
-        // The approver can take the vote back. Replacing them again is then another change, which needs its own approval.
+        // A replacement can be undone. Replacing the approver again is then another change, which needs its own approval.
         var earlier = command is ApprovalCommand.Replace again ? target.Delegations.Count(made => made.From == again.From) : 0;
         if (earlier > 0)
             change.Before["earlierDelegations"] = earlier;

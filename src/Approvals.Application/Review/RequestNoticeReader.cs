@@ -5,6 +5,7 @@ using Approvals.Domain.Inbox;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Facts.Notices;
+using Approvals.Facts.Sources;
 
 namespace Approvals.Application.Review;
 
@@ -16,11 +17,13 @@ public sealed class RequestNoticeReader(
     IRelatedRequests requests, IDisplayNames displayNames, ShippedChangesReader changes, IStartGroups groups)
 {
     /// <param name="reader">Null for a reader who may see no other request.</param>
-    public async Task<IReadOnlyList<RequestNotice>> ReadAsync(Approval approval, Caller? reader, CancellationToken cancellationToken)
+    /// <param name="withCommits">True for a place that has no list of commits of its own.</param>
+    public async Task<IReadOnlyList<RequestNotice>> ReadAsync(
+        Approval approval, Caller? reader, CancellationToken cancellationToken, bool withCommits = false)
     {
         var remarks = new RemarkNotices(approval, author => reader?.Is(author) == true);
         var onlyQuoted = new HashSet<Guid?>();
-        var notices = await ReadAsync(approval, remarks, MayRead, cancellationToken);
+        var notices = await ReadAsync(approval, remarks, MayRead, withCommits, cancellationToken);
         return [.. notices.Select(notice => onlyQuoted.Contains(notice.Related) ? notice with { Related = null } : notice)];
 
         bool MayRead(Approval other)
@@ -37,7 +40,8 @@ public sealed class RequestNoticeReader(
     /// <summary>A message quotes only a request that involved its recipient, a delegator, or everyone who is asked now.</summary>
     public Task<IReadOnlyList<RequestNotice>> ReadForMessageAsync(Approval approval, string recipient, CancellationToken cancellationToken)
     {
-        return ReadAsync(approval, new RemarkNotices(approval, author => author.Text == recipient), MayRead, cancellationToken);
+        var remarks = new RemarkNotices(approval, author => author.Text == recipient);
+        return ReadAsync(approval, remarks, MayRead, withCommits: true, cancellationToken);
 
         bool MayRead(Approval other)
         {
@@ -51,14 +55,14 @@ public sealed class RequestNoticeReader(
 
     /// <summary>For the operator who lifts a freeze, and so lets a ready request or an earlier approval start.</summary>
     public Task<IReadOnlyList<RequestNotice>> ReadForLiftAsync(Approval approval, CancellationToken cancellationToken) =>
-        FindAsync(approval, new RemarkNotices(approval, _ => false), _ => true, cancellationToken);
+        FindAsync(approval, new RemarkNotices(approval, _ => false), _ => true, withCommits: false, cancellationToken);
 
     private async Task<IReadOnlyList<RequestNotice>> ReadAsync(
-        Approval approval, RemarkNotices remarks, Func<Approval, bool> mayRead, CancellationToken token) =>
-        approval is Approval.Pending ? await FindAsync(approval, remarks, mayRead, token) : [];
+        Approval approval, RemarkNotices remarks, Func<Approval, bool> mayRead, bool withCommits, CancellationToken token) =>
+        approval is Approval.Pending ? await FindAsync(approval, remarks, mayRead, withCommits, token) : [];
 
     private async Task<IReadOnlyList<RequestNotice>> FindAsync(
-        Approval approval, RemarkNotices remarks, Func<Approval, bool> mayRead, CancellationToken token)
+        Approval approval, RemarkNotices remarks, Func<Approval, bool> mayRead, bool withCommits, CancellationToken token)
     {
         var restore = RequestNotices.OfRestore(await requests.FindRestoreAsync(approval, token));
         if (approval.Request.Administration is not null)
@@ -68,16 +72,21 @@ public sealed class RequestNoticeReader(
             Predecessor = await requests.FindPredecessorAsync(approval, token),
         };
         var departed = await requests.HasStarterLeftAsync(approval, token) ? approval.Request.StartedBy : null;
+        var group = await groups.FindAsync(approval, token);
+        var replaced = group is null ? [] : await groups.FindSinceLastStartAsync(approval, group, token);
+        var objections = new EarlierObjections(approval, replaced, mayRead);
         var quoted = new[] { notices.Rejection, notices.Duplicate }.OfType<Approval.Decided>().ToList();
-        List<Principal> named = [.. quoted.SelectMany(other => other.Decision.By), .. remarks.Authors];
+        List<Principal> named = [.. quoted.SelectMany(other => other.Decision.By), .. remarks.Authors, .. objections.Authors];
         if (departed is not null)
             named.Add(departed);
-        var namedAt = quoted.Select(other => other.CreatedAt).Append(approval.CreatedAt).Min();
+        var namedAt = quoted.Select(other => other.CreatedAt).Append(objections.Since).Min();
         var fullNames = await displayNames.TryFindAsync(named, namedAt, token);
         var names = ShownNames.WholeOf(named, fullNames);
-        var group = await groups.FindAsync(approval, token);
         var order = OrderNotices.Of(approval with { Group = group });
-        var shipped = (await changes.ReadAsync(approval, token))?.Notices ?? [];
-        return [.. restore, .. shipped, .. order, .. notices.List(departed, names, token), .. remarks.List(names)];
+        var shipped = await changes.ReadAsync(approval, token);
+        var commits = withCommits && shipped is not null ? CommitNotes.Of(shipped) : [];
+        var related = notices.List(departed, names, token);
+        var inherited = objections.List(names, related);
+        return [.. restore, .. shipped?.Notices ?? [], .. order, .. related, .. inherited, .. remarks.List(names), .. commits];
     }
 }

@@ -31,9 +31,10 @@ public sealed class RequestContent
         var masked = new SecretMasker(cancellationToken).Mask(request);
         var description = readMarkdown(Credentials.Mask(request.Description ?? ""));
         Facts = RequestFacts.OfMasked(masked, compared: null, showsSource ? request.Source : null, cancellationToken);
-        var noticeTexts = notices.ToLookup(notice => notice.IsWarning, notice => notice.Text(at => LocalTime.Text(at, zone)));
-        RequestWarnings = [.. noticeTexts[true], .. Facts.Warnings];
-        Notes = [.. StartTimeOf(request, zone), .. noticeTexts[false].Select(text => Note("Note", text))];
+        var noticeTexts = notices.ToLookup(
+            notice => notice.IsWarning, notice => (notice.Label, Text: notice.Text(at => LocalTime.Text(at, zone))));
+        RequestWarnings = [.. noticeTexts[true].Select(notice => notice.Text), .. Facts.Warnings];
+        Notes = [.. StartTimeOf(request, zone), .. noticeTexts[false].Select(notice => Note(notice.Label, notice.Text))];
         Description = description.Visible;
         HasTarget = request.Administration?.Target is not null;
         HasChangedFiles = request.Execution?.HasChangedFiles == true;

@@ -38,6 +38,8 @@ public sealed class ShippedChanges(Approval approval, LastRun? lastRun, IReadOnl
         }
     }
 
+    public bool HasLastRun => lastRun?.Exists == true;
+
     /// <summary>The platform's comparison with the last run. If the request goes back, it shows what is undone.</summary>
     public Uri? CompareLink => comparison.Order switch
     {

@@ -25,14 +25,7 @@ internal sealed class StartGroups(SqlDatabase database) : IStartGroups
     {
         if (await FindAsync(approval, cancellationToken) is not { } group)
             return [];
-        var values = new
-        {
-            group.Key,
-            since = group.Newest?.OrderTime ?? DateTimeOffset.UnixEpoch,
-            orderAt = GroupStart.OrderTimeOf(approval),
-            approval.CreatedAt,
-            approval.Id,
-        };
+        var values = RangeBefore(approval, group);
         var found = await database.Lists.QueryAsync(EarlierSql(database.Dialect), values, ReadIfItCanStart, cancellationToken);
         return [.. found.OfType<Approval>().Take(IStartGroups.Limit)];
 
@@ -43,6 +36,17 @@ internal sealed class StartGroups(SqlDatabase database) : IStartGroups
             var earlier = RestoreSql.WithRestore(CollectedDecisions.WithTime(stored, row, 4), row, 5) with { Group = group };
             return StartRules.CanStillStart(earlier, StartFacts.AssumedFor(earlier), row.Time(6)) ? earlier : null;
         }
+    }
+
+    public async Task<IReadOnlyList<Approval>> FindSinceLastStartAsync(
+        Approval approval, StartGroup group, CancellationToken cancellationToken)
+    {
+        var sql = SinceLastStartSql(database.Dialect);
+        var found = await database.Lists.QueryAsync(sql, RangeBefore(approval, group), ReadWithComments, cancellationToken);
+        return [.. found.OfType<Approval>().TakeWhile(earlier => earlier.Id != group.Newest?.Id)];
+
+        static Approval? ReadWithComments(DbDataReader row) =>
+            StateRow.TryRestore(row.GetGuid(0), row.GetString(1), row.GetString(2), row.TextOrNull(3), row.TextOrNull(4));
     }
 
     public Task<IReadOnlyList<BlockingRun>> FindBlockingRunsAsync(CancellationToken cancellationToken) =>
@@ -65,24 +69,15 @@ internal sealed class StartGroups(SqlDatabase database) : IStartGroups
             },
             cancellationToken);
 
-    /// <summary>Reads one bounded index range for each status. Requests before the newest start are superseded, so it ends there.</summary>
-    internal static string EarlierSql(SqlDialect dialect)
-    {
-        var candidates = $"{Newest("pending")} UNION ALL {Newest("approved")}";
-        return $"""
-            SELECT r.id, r.request, r.state, r.remarks, {CollectedDecisions.TimeSql}, {RestoreSql.AfterApproval}, clock_timestamp()
-            FROM approval_requests r WHERE r.id {dialect.InQuery(candidates)}
-            ORDER BY r.order_at DESC, r.created_at DESC, r.id DESC
-            """;
+    internal static string EarlierSql(SqlDialect dialect) => $"""
+        SELECT r.id, r.request, r.state, r.remarks, {CollectedDecisions.TimeSql}, {RestoreSql.AfterApproval}, clock_timestamp()
+        {FromEarlier(dialect, "pending", "approved")}
+        """;
 
-        string Newest(string status) => $"""
-            SELECT id FROM (
-              SELECT id FROM approval_requests
-              WHERE group_key = @Key AND {Status(dialect)} = '{status}'
-                AND order_at >= @since AND (order_at, created_at, id) < (@orderAt, @CreatedAt, @Id)
-              ORDER BY order_at DESC, created_at DESC, id DESC LIMIT {IStartGroups.Limit}) {status}
-            """;
-    }
+    internal static string SinceLastStartSql(SqlDialect dialect) => $"""
+        SELECT r.id, r.request, r.state, r.comments, r.remarks
+        {FromEarlier(dialect, "pending", "approved", "rejected", "cancelled")} LIMIT {IStartGroups.Limit}
+        """;
 
     /// <summary>The value of the column <c>state</c>.</summary>
     public static string StateOf(StartGroup group) => JsonSerializer.Serialize(group, DomainJson.Compact.StartGroup);
@@ -109,6 +104,33 @@ internal sealed class StartGroups(SqlDatabase database) : IStartGroups
         Task<IReadOnlyList<StartGroup>> QueryAsync(string condition, object? values) => connection.QueryAsync(
             $"{Select} WHERE {condition}", values, Read, cancellationToken);
     }
+
+    /// <summary>Reads one bounded index range for each status. Requests before the newest start are superseded, so it ends there.</summary>
+    private static string FromEarlier(SqlDialect dialect, params string[] statuses)
+    {
+        return $"""
+            FROM approval_requests r WHERE r.id {dialect.InQuery(string.Join(" UNION ALL ", statuses.Select(Newest)))}
+            ORDER BY r.order_at DESC, r.created_at DESC, r.id DESC
+            """;
+
+        string Newest(string status) => $"""
+            SELECT id FROM (
+              SELECT id FROM approval_requests
+              WHERE group_key = @Key AND {Status(dialect)} = '{status}'
+                AND order_at >= @since AND (order_at, created_at, id) < (@orderAt, @CreatedAt, @Id)
+              ORDER BY order_at DESC, created_at DESC, id DESC LIMIT {IStartGroups.Limit}) {status}
+            """;
+    }
+
+    /// <summary>The parameters of <see cref="FromEarlier"/>.</summary>
+    private static object RangeBefore(Approval approval, StartGroup group) => new
+    {
+        group.Key,
+        since = group.Newest?.OrderTime ?? DateTimeOffset.UnixEpoch,
+        orderAt = GroupStart.OrderTimeOf(approval),
+        approval.CreatedAt,
+        approval.Id,
+    };
 
     /// <summary>The expression in the index <c>approval_requests_group</c>.</summary>
     private static string Status(SqlDialect dialect) => dialect.Either("status COLLATE \"C\"", "status");

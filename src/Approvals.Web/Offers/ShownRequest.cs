@@ -68,7 +68,7 @@ public sealed record ShownRequest(MarkupString Html, ApproveOffer Offer)
         HttpContext context, Approval approval, Caller? reader, bool showsSource)
     {
         var source = context.RequestServices.GetRequiredService<RequestNoticeReader>();
-        var notices = await source.ReadAsync(approval, reader, context.RequestAborted);
+        var notices = await source.ReadAsync(approval, reader, context.RequestAborted, withCommits: !showsSource);
         // The page reads the time zone only after this content has been rendered.
         await ReaderTimeZone.FindAsync(context);
         var content = new RequestContent(approval.Request, notices, Markdown.Split, context.Zone(), context.RequestAborted, showsSource);

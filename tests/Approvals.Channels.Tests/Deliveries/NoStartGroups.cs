@@ -11,6 +11,9 @@ internal sealed class NoStartGroups : IStartGroups
     public Task<IReadOnlyList<Approval>> FindEarlierAsync(Approval approval, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<Approval>>([]);
 
+    public Task<IReadOnlyList<Approval>> FindSinceLastStartAsync(Approval approval, StartGroup group, CancellationToken token) =>
+        Task.FromResult<IReadOnlyList<Approval>>([]);
+
     public Task<IReadOnlyList<BlockingRun>> FindBlockingRunsAsync(CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<BlockingRun>>([]);
 }

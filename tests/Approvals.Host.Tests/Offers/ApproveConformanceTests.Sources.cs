@@ -17,7 +17,7 @@ public sealed partial class ApproveConformanceTests
             var output = await places.ReadAsync(place, id);
             string[] phrases = place == ApprovePlaces.Bulk
                 ? ["shop-named", "Skip <3-D> Secure", "Change 2", "2 commits since the last run"]
-                : ["shop-named: Skip <3-D> Secure"];
+                : ["shop-named: Skip <3-D> Secure", "c2c2c2c Change 2", "2 commits since the last run"];
             foreach (var phrase in phrases)
                 System.Net.WebUtility.HtmlDecode(output.Text).ShouldContain(phrase, customMessage: place);
             output.OffersApprove.ShouldBeTrue(place);
@@ -121,10 +121,59 @@ public sealed partial class ApproveConformanceTests
             await places.ReadPageAsync("/approvals/" + await AskForAsync(concurrency, build));
     }
 
-    private Task<string> AskToShipAsync(string concurrency, object source)
+    [Fact]
+    public async Task Every_commit_since_the_last_run_is_shown_beside_Approve()
+    {
+        await DeployAsync(await AskToShipAsync("shop-many", Sources.At(1)));
+
+        var id = await AskToShipAsync("shop-many", Sources.At(30));
+
+        foreach (var place in ApprovePlaces.All)
+        {
+            var output = await places.ReadAsync(place, id);
+            output.OffersApprove.ShouldBeTrue(place);
+            output.Text.ShouldContain("29 commits since the last run", customMessage: place);
+            Enumerable.Range(2, 29).ShouldAllBe(number => output.Text.Contains($"Change {number}"), place);
+        }
+    }
+
+    [Theory]
+    [InlineData(30, "rejected commit c2c2c2c, which this request includes", "commented on commit c3c3c3c, which this request includes")]
+    [InlineData(1, "rejected the earlier request for commit c2c2c2c", "commented on the earlier request for commit c3c3c3c")]
+    public async Task Objections_reach_later_builds_until_one_is_approved(int depth, string rejection, string comment)
+    {
+        var service = $"shop-objections-{depth}";
+        await DeployAsync(await AskForAsync(1));
+        await places.VoteAsync(await AskForAsync(2), "reject", new { reason = "Legal forbids" });
+        await places.CommentAsApproverAsync(await AskForAsync(3), "This corrupts orders");
+        await AskForAsync(4);
+
+        var fifth = await AskForAsync(5);
+
+        await ShouldShowAsync(fifth, rejection, "Legal forbids", comment, "This corrupts orders");
+        (await places.ReadPageAsync("/approvals/" + await AskForAsync(1))).ShouldNotContain("Legal forbids");
+        await places.VoteAsync(await AskForAsync(6), "approve", new { });
+        (await places.ReadPageAsync("/approvals/" + await AskForAsync(7))).ShouldNotContain("Legal forbids");
+
+        Task<string> AskForAsync(int build) => AskToShipAsync(service, Sources.At(build, depth), $"Deploy build {build}");
+    }
+
+    [Fact]
+    public async Task Revocation_reaches_the_next_request_without_a_source()
+    {
+        var first = await AskToShipAsync("shop-revoked", source: null, "Deploy build 1");
+        await places.VoteAsync(first, "approve", new { });
+        await places.VoteAsync(first, "revoke", new { reason = "The tests are red" });
+
+        var next = await AskToShipAsync("shop-revoked", source: null, "Deploy build 2");
+
+        await ShouldShowAsync(next, "revoked the approval of an earlier request with the same concurrency value", "The tests are red");
+    }
+
+    private Task<string> AskToShipAsync(string concurrency, object? source, string title = "./rollout.sh")
     {
         var context = new { command = "./rollout.sh", run = Guid.NewGuid() };
-        var body = new { title = "./rollout.sh", approvers = Ann, workflowId = concurrency, concurrency, context, source };
+        var body = new { title, approvers = Ann, workflowId = concurrency, concurrency, context, source };
         return places.CreateAsAsync(Job, body);
     }
 

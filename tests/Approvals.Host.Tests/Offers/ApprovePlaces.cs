@@ -77,6 +77,8 @@ public sealed class ApprovePlaces : IAsyncLifetime
     public async Task CommentAsync(string token, string id, string text) =>
         (await service.PostAsync(new User("ci", token), $"/api/approvals/{id}/comments", new { text })).Status.ShouldBeInRange(200, 201);
 
+    public Task CommentAsApproverAsync(string id, string text) => CommentAsync(Ann.Token, id, text);
+
     public async Task ActAsAsync(string token, string id, string action, object body) =>
         (await service.PostAsync(new User("ci", token), $"/api/approvals/{id}/{action}", body)).Expect(200);
 

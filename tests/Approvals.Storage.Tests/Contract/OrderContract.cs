@@ -220,6 +220,23 @@ public abstract class OrderContract : CommandContract
     }
 
     [Fact]
+    public async Task Requests_since_the_last_start_include_those_that_have_ended()
+    {
+        var groups = Services.GetRequiredService<IStartGroups>();
+        await RunAsync(await PendingAsync(), Some.Reject(Some.Ann));
+        await RunAsync(await ApprovedAsync(), StartOf("a"));
+        var rejected = (await RunAsync(await PendingAsync(), Some.Reject(Some.Ann))).Id;
+        await ApprovedAsync("staging");
+        var approved = await ApprovedAsync();
+        var own = (await LoadAsync(await ApprovedAsync()))!;
+        await ApprovedAsync();
+
+        var found = await groups.FindSinceLastStartAsync(own, (await groups.FindAsync(own, default))!, default);
+
+        found.Select(request => request.Id).ShouldBe([approved, rejected]);
+    }
+
+    [Fact]
     public async Task Erasure_removes_the_place_in_the_group()
     {
         var id = await ApprovedAsync();

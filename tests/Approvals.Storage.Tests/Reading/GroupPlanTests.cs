@@ -37,6 +37,7 @@ public sealed class GroupPlanTests
 
         earlier.Split("approval_requests_group").Length.ShouldBe(3, earlier);
         earlier.ShouldNotContain("Seq Scan on approval_requests");
+        (await PlanAsync(StartGroups.SinceLastStartSql(SqlDialect.Postgres))).ShouldNotContain("Seq Scan on approval_requests");
 
         async Task<string> PlanAsync(string sql) => string.Join('\n', await connection.QueryAsync<string>($"EXPLAIN {sql}", Newest));
     }
@@ -53,6 +54,8 @@ public sealed class GroupPlanTests
         var earlier = await PlanAsync(StartGroups.EarlierSql(SqlDialect.Sqlite));
 
         earlier.Split("approval_requests_group (group_key=? AND status=? AND order_at>?").Length.ShouldBe(3, earlier);
+        var all = await PlanAsync(StartGroups.SinceLastStartSql(SqlDialect.Sqlite));
+        all.Split("approval_requests_group (group_key=? AND status=? AND order_at>?").Length.ShouldBe(5, all);
 
         async Task<string> PlanAsync(string sql) =>
             string.Join('\n', await connection.QueryAsync($"EXPLAIN QUERY PLAN {sql}", Newest, row => row.GetString(3), default));
