@@ -68,6 +68,7 @@ class Uses(Service):
             {"BUILD_TAG": run},
             {"BUILD_TAG": run, "JENKINS_URL": "https://ci.example.com"},
             {"CI_JOB_ID": run},
+            {"APPROVALS_JOB_KEY": run},
         ):
             self.decide()
             self.assertEqual(self.start(environment), [12])

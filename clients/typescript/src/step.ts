@@ -1,12 +1,12 @@
 import { canonical } from "./canonical-json.js";
 import { sha256 } from "./sha256.js";
 
-/** With one of these, the user says that a restart is the same operation. */
-const named = ["APPROVAL_KEY", "APPROVALS_JOB_KEY"];
+/** With this variable, the user says that a restart is the same operation. */
+const named = "APPROVAL_KEY";
 
 /** Any of these names a run of a job. */
 const runs = [
-  ...named, "GITHUB_RUN_ID", "CI_JOB_ID", "BUILD_TAG", "SYSTEM_JOBID", "AIRFLOW_CTX_DAG_RUN_ID", "BUILDKITE_JOB_ID",
+  named, "APPROVALS_JOB_KEY", "GITHUB_RUN_ID", "CI_JOB_ID", "BUILD_TAG", "SYSTEM_JOBID", "AIRFLOW_CTX_DAG_RUN_ID", "BUILDKITE_JOB_ID",
   "CIRCLE_WORKFLOW_JOB_ID",
 ];
 
@@ -38,7 +38,7 @@ export function stepOfEnvironment(): Record<string, string> | undefined {
 
 /** Whether the user has named the step in the environment, so that a restart gets the same approval. */
 export function isNamedByEnvironment(): boolean {
-  return named.some((name) => environment(name));
+  return environment(named) !== undefined;
 }
 
 /** The Idempotency-Key of a question: with the same step, body and count a new process finds the question of one that was killed. The Python client makes the same keys. */

@@ -9,7 +9,7 @@ import { approver, Program } from "./service.js";
 
 const approvers = ["group:ops"];
 
-for (const variable of ["BUILD_TAG", "CI_JOB_ID"]) {
+for (const variable of ["BUILD_TAG", "CI_JOB_ID", "APPROVALS_JOB_KEY"]) {
   test(`With ${variable}, each later start asks again`, async (t) => {
     const environment = { [variable]: randomUUID() };
     const first = new Program(t, "refund.js", "12", environment);
@@ -24,6 +24,15 @@ for (const variable of ["BUILD_TAG", "CI_JOB_ID"]) {
     assert.notEqual(next, used);
   });
 }
+
+test("A restarted job of a workflow resumes its pending request", async (t) => {
+  const environment = { APPROVALS_JOB_KEY: randomUUID() };
+  const first = new Program(t, "refund.js", "12", environment);
+  const pending = await first.asked(1);
+  await first.kill();
+
+  assert.deepEqual(await new Program(t, "refund.js", "12", environment).asked(1), pending);
+});
 
 test("A restart after a timeout asks again, outside a concurrency group", async (t) => {
   const environment = { CI_JOB_ID: randomUUID() };

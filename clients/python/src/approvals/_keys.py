@@ -12,12 +12,13 @@ from typing import Any, Dict, NamedTuple, Optional, Set
 
 from ._json import canonical, plain
 
-# With one of these, the user says that a restart is the same operation.
-_NAMED = ("APPROVAL_KEY", "APPROVALS_JOB_KEY")
+# With this variable, the user says that a restart is the same operation.
+_NAMED = "APPROVAL_KEY"
 
 # One of these names the run of a job.
 _RUNS = (
-    *_NAMED,
+    _NAMED,
+    "APPROVALS_JOB_KEY",
     "GITHUB_RUN_ID",
     "CI_JOB_ID",
     "BUILD_TAG",
@@ -78,7 +79,7 @@ class Keys:
             count = next(n for n in range(len(taken) + 1) if n not in taken)
             taken.add(count)
         name = "gate-" + _hash([step, body, count])
-        collects = is_derived and not any(map(os.environ.get, _NAMED))
+        collects = is_derived and not os.environ.get(_NAMED)
         return Key(name, self, question, count, collects=collects)
 
     def give_back(self, question: str, count: int) -> None:
