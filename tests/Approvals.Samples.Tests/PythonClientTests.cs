@@ -25,7 +25,7 @@ public sealed class PythonClientTests(LiveService service)
         await released.InitializeAsync();
         try
         {
-            await RunTestsAsync(released, "tests.test_start.AnyServer");
+            await RunTestsAsync(released, "tests.test_start.AnyServer", "tests.test_source.AnyServer");
         }
         finally
         {

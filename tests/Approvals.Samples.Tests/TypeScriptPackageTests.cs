@@ -76,7 +76,7 @@ public sealed class TypeScriptPackageTests(LiveService service)
         try
         {
             await older.InitializeAsync();
-            await RunTestsAsync(older, ["tests/replay.test.js"], ("OLDER_SERVER", "true"));
+            await RunTestsAsync(older, ["tests/replay.test.js", "tests/source.test.js"], ("OLDER_SERVER", "true"));
         }
         finally
         {

@@ -1,7 +1,7 @@
 import { loadBuiltins } from "./builtins.js";
 import { canonical, contextHash, isRecord, plain } from "./canonical-json.js";
 import { describeHold, describeRejection } from "./check.js";
-import { ApprovalsClient, startLoop, type StartOptions, withdraw } from "./client.js";
+import { ApprovalsClient, startLoop, type StartOptions, transport, withdraw } from "./client.js";
 import type { Approval, CreateApproval, Preview } from "./contracts.js";
 import { ApprovalsError, Rejected } from "./errors.js";
 import { type ApprovalsClientOptions, newKey } from "./exchange.js";
@@ -10,6 +10,7 @@ import { offer } from "./handover.js";
 import { isMethod, withStateNote } from "./hidden-state.js";
 import { isUncodedWithdrawal } from "./older-servers.js";
 import { isGeneratorFunction, runAndReport } from "./report.js";
+import { createWithSource, warnIfGoingBack } from "./source.js";
 import { RunStarters } from "./starters.js";
 import { Counts, isNamedByEnvironment, keyOf, stepOfEnvironment } from "./step.js";
 
@@ -82,7 +83,8 @@ export class Gate {
   }
 
   /**
-   * Asks, waits for as long as it takes, and returns the approval. In CI, the starters that the platform names cannot vote.
+   * Asks, waits for as long as it takes, and returns the approval. In CI, the starters that the platform names cannot vote,
+   * and a request with `concurrency` has the commits of the job's Git checkout.
    *
    * @throws NotApproved for every reason not to proceed. Its subclass `Rejected` covers a rejection, cancellation or timeout.
    */
@@ -175,6 +177,7 @@ export class Gate {
         asking.key += "+";
         continue;
       }
+      await warnIfGoingBack(this.client[transport], asked);
       if (asked.status === "pending") {
         onAsked(asked);
         await loop.untilDecided(asked.id, signal, true);
@@ -204,8 +207,8 @@ export class Gate {
   }
 
   private async create({ request, key, isReusable, hasHiddenState }: Asking, signal?: AbortSignal): Promise<Approval> {
-    const send = (fields: CreateApproval) => this.starters.create(fields, key, (body, next) =>
-      isReusable ? this.client.createUntilCollected(body, next, signal) : this.client.create(body, next, signal));
+    const send = (fields: CreateApproval) => this.starters.create(fields, key, (named, next) => createWithSource(named, (body) =>
+      isReusable ? this.client.createUntilCollected(body, next, signal) : this.client.create(body, next, signal)));
     if (!hasHiddenState) return send(request);
     try {
       return await send(withStateNote(request));

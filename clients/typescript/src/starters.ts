@@ -21,11 +21,19 @@ const platforms = {
 /** 1 to 190 printable characters, with single spaces. */
 const validName = /^(?!.* {2})(?:[^\p{C}\p{Z}]| ){1,190}$/u;
 
+export function areFactsOff(): boolean {
+  return ["false", "off"].includes(environment("APPROVAL_FACTS")?.trim() ?? "");
+}
+
+export function isSet(platform: string): boolean {
+  return ![undefined, "false", "0"].includes(environment(platform));
+}
+
 /** Empty outside CI, and if `APPROVAL_FACTS` turns the run's facts off. */
 function startersOfEnvironment(): Principal[] {
-  if (["false", "off"].includes(environment("APPROVAL_FACTS")?.trim() ?? "")) return [];
+  if (areFactsOff()) return [];
   const names = Object.entries(platforms)
-    .filter(([platform]) => ![undefined, "false", "0"].includes(environment(platform)))
+    .filter(([platform]) => isSet(platform))
     .flatMap(([, variables]) => variables.map((variable) => environment(variable)?.trim() ?? ""))
     .filter((name) => validName.test(name))
     .map((name): Principal => `user:${name}`);

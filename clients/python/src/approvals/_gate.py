@@ -38,6 +38,7 @@ from ._rejected import Rejected
 from ._results import is_generator_function
 from ._signals import withdrawn_on_signal
 from ._signatures import AskArguments, takes
+from ._source import create_with_source, warn_if_going_back
 from ._start_loop import StartLoop
 from ._starters import RunStarters
 
@@ -109,7 +110,8 @@ class Gate:
         `idempotency_key`.
 
         In CI, the request has the starters that the platform names. They
-        cannot vote, and the log says whom the server has recognized.
+        cannot vote, and the log says whom the server has recognized. With
+        `concurrency`, it also has the commits of the job's Git checkout.
 
         `cancel_on_exit` sets whether SIGINT, SIGTERM and SIGHUP cancel the
         request. By default they do in a CI job, unless the step is named.
@@ -346,6 +348,7 @@ class _Question:
                 return None
             if not is_withdrawn(approval):
                 self._id = approval.id
+                warn_if_going_back(self._client._exchange, approval)
                 return approval
             # The same step asked before, and withdrew its question when it
             # was stopped. That is no answer for this one.
@@ -390,7 +393,8 @@ class _Question:
         create = functools.partial(
             self._client.create, until_collected=self._key.is_reusable
         )
-        return self._starters.create(self._body, self._name, create)
+        send = functools.partial(create_with_source, create)
+        return self._starters.create(self._body, self._name, send)
 
     def _create_or_renew(self) -> Approval:
         """A timeout is nobody's answer, so a restarted job asks again."""

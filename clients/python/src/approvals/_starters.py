@@ -31,14 +31,22 @@ _LONGEST_NAME = 190
 _log = logging.getLogger("approvals")
 
 
+def are_facts_off() -> bool:
+    return os.environ.get("APPROVAL_FACTS", "").strip() in ("false", "off")
+
+
+def is_set(platform: str) -> bool:
+    return os.environ.get(platform, "") not in ("", "false", "0")
+
+
 def starters_of_environment() -> List[str]:
     """Empty outside CI, and if APPROVAL_FACTS turns the run's facts off."""
-    if os.environ.get("APPROVAL_FACTS", "").strip() in ("false", "off"):
+    if are_facts_off():
         return []
     names = (
         os.environ.get(variable, "").strip()
         for platform, variables in _PLATFORMS.items()
-        if os.environ.get(platform, "") not in ("", "false", "0")
+        if is_set(platform)
         for variable in variables
     )
     return _distinct(f"user:{name}" for name in names if _is_valid(name))
