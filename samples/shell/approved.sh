@@ -13,7 +13,7 @@
 #                            A newer run waits for the command. Without a command, there is no result, so it does not wait.
 #   APPROVAL_CONTEXT         A JSON object for the approvers, or @FILE.
 #   APPROVAL_FILES           Files for the approvers, one per line.
-#   APPROVAL_FACTS           "false" omits the commit, ref, repository and link to the run.
+#   APPROVAL_FACTS           "false" omits the commit, ref, repository, link to the run and commits that ship.
 #   APPROVAL_RUN_KEY         A restart with the same key resumes a pending or unused approval, and asks again after a used one.
 #   APPROVAL_KEY             Every call with the same key gets the same approval, and runs the command again.
 #   APPROVAL_LOOK            With a key, "once" exits 13 instead of waiting, and "withdraw" cancels the request.
@@ -389,12 +389,12 @@ context_in() { say "$1" | sed '/^"link":/d'; }
 
 commit_in() { say "$1" | text '"commit":'; }
 
-# body FACTS
+# body FACTS [SOURCE]
 body() (
   context=$({ context_in "$1"; say "$request_context"; } | joined)
   link=$(link_in "$1")
   [ -z "$context" ] || context=", \"context\": {$context}"
-  say "{\"title\": \"$(json "$title")\"$fields${link:+, $link}$context}"
+  say "{\"title\": \"$(json "$title")\"$fields${link:+, $link}$context${2:+, \"source\": $2}}"
 )
 
 preview() (
@@ -434,6 +434,60 @@ namesakes() (
     get -G --data-urlencode "q=$title" "$url/$list?limit=20" | tr '{' '\n' | sed -n 's/^"id":"\([0-9a-f-]\{36\}\)".*/\1/p'
   done
 )
+
+# ---- The commits that a CI job ships, as the CLI reports them
+
+is_in_ci() { printf '%s\n' "${CI:-}" "${GITHUB_ACTIONS:-}" "${GITLAB_CI:-}" "${TF_BUILD:-}" "${JENKINS_URL:-}" | grep -qvxE '(false|0)?'; }
+
+# A CI job's checkout often belongs to another user. Git reads it only if it is named.
+read_checkout() (
+  folder=$(pwd -P)
+  while [ -n "$folder" ] && [ ! -e "$folder/.git" ]; do folder=${folder%/*}; done
+  git --git-dir="$folder/.git" "$@" 2>/dev/null || :
+)
+
+# Prints a JSON object for each commit. A subject is one line of at most 300 characters.
+shipped_commits() {
+  read_checkout --no-replace-objects log --max-count=30 --first-parent --no-color --no-show-signature --encoding=UTF-8 \
+    --format='%H %cI %s' HEAD -- | LC_ALL=C awk '{
+      gsub("([\001-\037\177]|\302[\200-\237]|\342\200[\250\251])+", " ")
+      subject = substr($0, length($1 $2) + 3)
+      if (length(subject) > 300) {
+        subject = substr(subject, 1, 299)
+        sub("[\300-\377][\200-\277]*$", "", subject)
+        subject = subject "\342\200\246"
+      }
+      print $1, $2, subject
+    }' | LC_ALL=C sed -E 's/[\\"]/\\&/g; s/^([^ ]*) ([^ ]*) (.*)/{"id":"\1","at":"\2","subject":"\3"}/'
+}
+
+# Prints the URL of origin, or else of the first remote, without credentials. It prints nothing for a local path or an unusual URL.
+shipped_repository() (
+  remote=$(read_checkout config --get remote.origin.url)
+  [ -n "$remote" ] || remote=$(read_checkout config --get-regexp '^remote\..+\.url$' | sed -n '1s/^[^ ]* //p')
+  [ -n "$(repository_in "$remote")" ] || exit 0
+  say "$remote" | sed -E 's,(https?://).*@,\1,; s,://[^@]*:.*@,://,; s,^[^/]*:[^/]*@,,; s,[?#].*,,'
+)
+
+# Prints the request's source, or nothing without Git or a checkout.
+detect_source() (
+  commits=$(shipped_commits | joined)
+  [ -n "$commits" ] || exit 0
+  ref=$(read_checkout symbolic-ref -q --short HEAD)
+  facts=$(request_context='' detect_facts)
+  # The platform's ref applies only if the job has not checked out another commit.
+  if [ -z "$ref" ] && [ "$(commit_in "$facts")" = "$(read_checkout rev-parse HEAD)" ]; then
+    ref=$(say "$facts" | text '^"ref":' | sed -E 's,^refs/(heads|tags)/,,')
+  fi
+  say "{\"repository\":\"$(json "$(shipped_repository)")\",\"ref\":\"$(json "$ref")\",\"commits\":[$commits]}"
+)
+
+# Copies the server's warning to the job's log, if it can be read.
+warn_if_going_back() {
+  [ -n "$request_source" ] || return 0
+  body_of "$created" | member source | grep -q '^{' || return 0
+  get --max-time 10 "$url/$id/content" 2>/dev/null | member changes | members | text '^"warning":' | sed 's/^/Warning: /' >&2
+}
 
 # ---- The request
 
@@ -590,13 +644,19 @@ reason() {
   say "${why:-$(say "$decided" | text '^\{[^}]*"cause":')}"
 }
 
-# send FACTS: Sets created to the response.
+# send FACTS: Sets created to the response. The source must not make a request invalid or too large, and servers before 0.7.0 refuse it.
 send() {
+  send_with "$1" "$request_source"
+  case $(status_of "$created") in 400 | 413) [ -z "$request_source" ] || send_with "$1" '' ;; esac
+}
+
+# send_with FACTS SOURCE
+send_with() {
   sent_facts=$1 lost=0 patience='--retry 10 --retry-connrefused'
   # curl omits a header that has no value.
   enclosing_header="Enclosing-Approvals:${APPROVAL_CONCURRENCY:+$enclosing_ids}"
   # shellcheck disable=SC2086 # The variable holds several arguments.
-  until created=$(post "$(body "$1")" $patience -H "Idempotency-Key: $key" -H "$enclosing_header" "$url$until_collected"); do
+  until created=$(post "$(body "$1" "$2")" $patience -H "Idempotency-Key: $key" -H "$enclosing_header" "$url$until_collected"); do
     fault=$?
     if [ -n "$stopped" ]; then
       # Ctrl-C also ends curl. The request may exist, and the key finds it.
@@ -663,6 +723,7 @@ ask() {
     *) refused ;;
   esac
   [ -z "$stopped" ] || stop "$stopped"
+  warn_if_going_back
   echo "Waiting for $server/approvals/$id" >&2
   report_wait "$created"
 }
@@ -799,8 +860,12 @@ field policy "${APPROVAL_POLICY:-}" trim
 field initiator "${APPROVAL_INITIATOR:-}" trim
 field concurrency "${APPROVAL_CONCURRENCY:-}" one_line
 read_context
+request_source=''
 case $(trim "${APPROVAL_FACTS:-}") in
-  '' | true | on) run_facts=$(detect_facts) ;;
+  '' | true | on)
+    run_facts=$(detect_facts)
+    if [ -n "${APPROVAL_CONCURRENCY:-}" ] && is_in_ci; then request_source=$(detect_source); fi
+    ;;
   false | off) run_facts='' ;;
   *) fail 'APPROVAL_FACTS must be true or false.' ;;
 esac

@@ -10,7 +10,7 @@ internal static class CiPlatforms
     /// <summary>Hides the CI system that runs these tests.</summary>
     public static (string Name, string Value)[] None =>
     [
-        ("GITHUB_ACTIONS", ""), ("GITLAB_CI", ""), ("TF_BUILD", ""), ("JENKINS_URL", ""), ("BRANCH_NAME", ""),
+        ("CI", ""), ("GITHUB_ACTIONS", ""), ("GITLAB_CI", ""), ("TF_BUILD", ""), ("JENKINS_URL", ""), ("BRANCH_NAME", ""),
         ("ACTIONS_ID_TOKEN_REQUEST_URL", ""), ("ACTIONS_ID_TOKEN_REQUEST_TOKEN", ""),
     ];
 
