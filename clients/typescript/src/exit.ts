@@ -11,6 +11,9 @@ const longestExitMs = 10_000;
 
 const pollMs = 50;
 
+/** Read early, so that the fake timers of an application's tests do not stop a gate. Browsers lack it. */
+const afterEvents = globalThis.setImmediate as typeof setImmediate | undefined;
+
 interface Wait {
   withdraw: () => Promise<void>;
   /** Whether the process exits even if the application handles the signal. */
@@ -55,6 +58,8 @@ async function watch<W, T>(open: Set<W>, work: W, run: () => Promise<T>): Promis
   try {
     return await run();
   } finally {
+    // Node.js handles a signal after the network events of the same turn. Without the listeners, the signal would be lost.
+    if (afterEvents) await new Promise((resolve) => afterEvents(resolve));
     open.delete(work);
     // The program must not continue after a decision or a result that arrives now.
     if (isEnding) await new Promise(() => undefined);
