@@ -74,6 +74,16 @@ internal sealed class ShellJobHandler(
     public string? ReadCommittedTree() =>
         choices.IsExempt(".") ? null : git.TryRead(Environment.CurrentDirectory, "rev-parse", "--verify", "--quiet", "HEAD^{tree}");
 
+    public IEnumerable<string> CompareTrees(string earlier, string later)
+    {
+        var root = Git.FindRoot(Environment.CurrentDirectory) ?? Environment.CurrentDirectory;
+        string[] arguments = ["diff-tree", "-r", "-z", "--name-only", "--no-renames", "--end-of-options", earlier, later];
+        if (git.TryRead(root, arguments) is not { } names)
+            return ["the checkout"];
+        var paths = names.Split('\0', StringSplitOptions.RemoveEmptyEntries).Select(name => Path.GetFullPath(name, root));
+        return paths.Where(path => !choices.IsExempt(path)).Select(PinSet.KeyOf);
+    }
+
     public IEnumerable<string> ScriptsOf(Job job) => JobFiles.CodeOf(CommandOf(job) ?? "")
         .Where(file => file.UnpinnedReason is null && !choices.IsUnpinned(file.Path))
         .Select(file => file.Path);

@@ -11,6 +11,7 @@ internal sealed class ApprovalSubjects(
     IReadOnlyDictionary<string, IJobHandler> handlers,
     ApprovalResults approvalResults,
     OutputFiles outputFiles,
+    CheckoutMoves checkout,
     RunJournal journal,
     CancellationToken stop)
 {
@@ -31,9 +32,11 @@ internal sealed class ApprovalSubjects(
         var described = Describe(covered);
         var commands = new CoveredCommands(described, pins, id => files.IsFinished(jobs[id]));
         var outputs = values is null ? null : CanonicalJson.Hash(values.Value);
-        // New outputs describe the new files.
-        var earlier = journal.Current.Subjects.TryGetValue(gate.Id, out var last) && last.Outputs == outputs ? last : null;
-        var changed = earlier?.ChangedFiles ?? outputFiles.FindChangesSinceOutput(gate, pins.Values);
+        // New outputs, or a new build, describe the new files.
+        var last = journal.Current.Subjects.GetValueOrDefault(gate.Id);
+        var earlier = last?.Outputs == outputs && !checkout.IsRebuilt(gate) ? last : null;
+        var changed = earlier?.ChangedFiles
+            ?? [.. outputFiles.FindChangesSinceOutput(gate, pins.Values).Union(checkout.ChangesBefore(gate), StringComparer.Ordinal)];
         if (earlier is not null && earlier.Hash != commands.Hash)
             changed = [.. FindChanges(covered, values, earlier).Union(changed, StringComparer.Ordinal)];
         if (earlier?.Hash != commands.Hash || journal.Find(gate.Id) is not null)

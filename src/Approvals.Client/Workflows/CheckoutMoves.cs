@@ -1,18 +1,34 @@
+using Approvals.Client.Contracts;
+
 namespace Approvals.Client.Workflows;
 
 /// <summary>
-/// Notices when someone commits or checks out other content during a run. The next request names that commit, so the jobs that prepare
-/// it, such as a build, must run again. What changes while a command runs counts as that command's work.
+/// Keeps a request from naming a commit that the jobs before it, such as a build, did not use. After someone commits or checks out other
+/// content, those jobs run again. If an approved job has already used their results, the gate fails instead. A commit that appears while a
+/// command runs may be that command's own work, so approvers are only warned of it.
 /// </summary>
-internal sealed class CheckoutMoves(
-    Workflow workflow, IReadOnlyDictionary<string, IJobHandler> handlers, ApprovalJobs gates, ApprovalDemand demand, RunJournal journal)
+internal sealed class CheckoutMoves
 {
     private readonly Lock reading = new();
+    private readonly IReadOnlyDictionary<string, Job> jobs;
+    private readonly IReadOnlyDictionary<string, IJobHandler> handlers;
+    private readonly RunJournal journal;
 
-    /// <summary>The commands that an approval depends on, and that depend on no approval themselves.</summary>
-    private readonly Dictionary<string, IFileJobHandler> preparing = FindPreparing(workflow, handlers, gates, demand);
+    /// <summary>The IDs of the jobs that any approval depends on.</summary>
+    private readonly HashSet<string> beforeGates;
 
-    public bool IsOutdated(Job job) => preparing.ContainsKey(job.Id) && journal.Current.BeforeMove.Contains(job.Id);
+    /// <summary>Null if no approval depends on a job whose handler can read the checkout.</summary>
+    private readonly IFileJobHandler? reader;
+
+    public CheckoutMoves(
+        IReadOnlyDictionary<string, Job> jobs, IReadOnlyDictionary<string, IJobHandler> handlers, ApprovalJobs gates, RunJournal journal)
+    {
+        this.jobs = jobs;
+        this.handlers = handlers;
+        this.journal = journal;
+        beforeGates = IdsBefore(jobs.Values.Where(gates.Contains));
+        reader = beforeGates.Select(id => handlers[jobs[id].Type]).OfType<IFileJobHandler>().FirstOrDefault();
+    }
 
     /// <summary>Call it when the run begins, and before a gate asks.</summary>
     public void LookForMove()
@@ -33,16 +49,63 @@ internal sealed class CheckoutMoves(
             Record(outdates: false);
     }
 
-    private static Dictionary<string, IFileJobHandler> FindPreparing(
-        Workflow workflow, IReadOnlyDictionary<string, IJobHandler> handlers, ApprovalJobs gates, ApprovalDemand demand)
+    public bool MustRunAgain(Job job) => beforeGates.Contains(job.Id) && IsOutdated(job) && !HasApprovedJobRun();
+
+    /// <returns>Null if the gate may ask.</returns>
+    public JobResult? RefusalOf(Job gate)
     {
-        var needed = new HashSet<string>(StringComparer.Ordinal);
-        var found = new Dictionary<string, IFileJobHandler>(StringComparer.Ordinal);
-        foreach (var job in workflow.InOrder().Reverse().Where(job => gates.Contains(job) || needed.Contains(job.Id)))
+        if (!HasApprovedJobRun() || CommandsBefore(gate).Find(IsOutdated) is not { } job)
+            return null;
+        var reason = $"Job '{job.Id}' ran at another commit than the one that is checked out, and an approved job has run. "
+            + "To use this commit, start a new run with a new journal. To continue this run, check out the earlier commit and resume.";
+        // The CLI then exits as it does for other changed files.
+        return JobResult.Failure(reason) with { ErrorCode = ErrorCodes.Expired };
+    }
+
+    /// <summary>The committed files that have changed since the commands before a gate ended.</summary>
+    public IEnumerable<string> ChangesBefore(Job gate) =>
+        CommandsBefore(gate).DistinctBy(job => journal.Current.TreeOfSuccess.GetValueOrDefault(job.Id)).SelectMany(ChangesSince);
+
+    /// <summary>True if all commands before a gate have run at a newer commit than that of its last request.</summary>
+    public bool IsRebuilt(Job gate)
+    {
+        var state = journal.Current;
+        if (state.TreeOfSubject.GetValueOrDefault(gate.Id) is not { } asked || asked == state.Tree)
+            return false;
+        var trees = CommandsBefore(gate).ConvertAll(job => state.TreeOfSuccess.GetValueOrDefault(job.Id));
+        return trees.Count > 0 && trees.TrueForAll(tree => tree == state.Tree);
+    }
+
+    /// <summary>A job without a command is outdated too, so that the jobs before it are tested.</summary>
+    private bool IsOutdated(Job job) => journal.Current.BeforeMove.Contains(job.Id) && CanRunCommands(job) && ChangesSince(job).Any();
+
+    private bool HasApprovedJobRun()
+    {
+        var state = journal.Current;
+        return state.BeforeMove.Any(id => state.Succeeded.GetValueOrDefault(id)?.Approvals.Count > 0 && HasCommand(jobs[id]));
+    }
+
+    private bool CanRunCommands(Job job) => handlers[job.Type] is IFileJobHandler;
+
+    private bool HasCommand(Job job) => CanRunCommands(job) && handlers[job.Type].Describe(job) is not null;
+
+    private IEnumerable<string> ChangesSince(Job job)
+    {
+        var state = journal.Current;
+        var tree = state.TreeOfSuccess.GetValueOrDefault(job.Id);
+        return tree is null || tree == state.Tree ? [] : reader?.CompareTrees(tree, state.Tree!) ?? [];
+    }
+
+    private List<Job> CommandsBefore(Job gate) => reader is null ? [] : [.. IdsBefore([gate]).Select(id => jobs[id]).Where(HasCommand)];
+
+    private HashSet<string> IdsBefore(IEnumerable<Job> gates)
+    {
+        var found = new HashSet<string>(StringComparer.Ordinal);
+        var next = new Stack<Job>(gates);
+        while (next.TryPop(out var job))
         {
-            needed.UnionWith(job.Dependencies);
-            if (handlers[job.Type] is IFileJobHandler handler && demand.RequiredBy(job.Id).Count == 0)
-                found[job.Id] = handler;
+            foreach (var id in job.Dependencies.Where(found.Add))
+                next.Push(jobs[id]);
         }
 
         return found;
@@ -50,7 +113,7 @@ internal sealed class CheckoutMoves(
 
     private void Record(bool outdates)
     {
-        var tree = preparing.Values.FirstOrDefault()?.ReadCommittedTree();
+        var tree = reader?.ReadCommittedTree();
         if (tree is not null && tree != journal.Current.Tree)
             journal.Append(new CheckoutRecord(tree, outdates));
     }

@@ -33,11 +33,13 @@ internal sealed class HandlerCalls(
     public async Task<JobResult> RunAsync(Job job, Preparation preparation)
     {
         stop.ThrowIfCancellationRequested();
+        if (gates.Contains(job) && Checkout.RefusalOf(job) is { } refusal)
+            return refusal;
         var requests = preparation.Grants.ToDictionary(grant => grant.Gate.Id, grant => grant.Request, StringComparer.Ordinal);
         demand.Start(job.Id);
         results.Use(job.Id, requests);
         Progress.ReportStart(job);
-        if (Checkout.IsOutdated(job))
+        if (Checkout.MustRunAgain(job))
             Progress.Say(job, "another commit is checked out, so this job runs again");
 
         JsonElement? wrapped = null;

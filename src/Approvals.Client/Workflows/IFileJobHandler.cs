@@ -17,6 +17,9 @@ internal interface IFileJobHandler
     /// <summary>Identifies the content of the commit that is checked out; null if the handler pins no checkout.</summary>
     string? ReadCommittedTree() => null;
 
+    /// <summary>Names the pinned files that differ between two results of <see cref="ReadCommittedTree"/>.</summary>
+    IEnumerable<string> CompareTrees(string earlier, string later) => [];
+
     /// <summary>The paths of the pinned scripts that a job would run now.</summary>
     IEnumerable<string> ScriptsOf(Job job);
 }

@@ -25,6 +25,12 @@ internal sealed record RunState
     /// <summary>The latest <see cref="CheckoutRecord.Tree"/>; null if none is recorded.</summary>
     public string? Tree { get; private init; }
 
+    /// <summary>The <see cref="Tree"/> when each job last succeeded.</summary>
+    public ImmutableDictionary<string, string?> TreeOfSuccess { get; private init; } = ImmutableDictionary<string, string?>.Empty;
+
+    /// <summary>The <see cref="Tree"/> when each gate last recorded its subject.</summary>
+    public ImmutableDictionary<string, string?> TreeOfSubject { get; private init; } = ImmutableDictionary<string, string?>.Empty;
+
     /// <summary>The jobs that last succeeded before the checkout was changed outside the run.</summary>
     public ImmutableHashSet<string> BeforeMove { get; private init; } = [];
 
@@ -35,6 +41,7 @@ internal sealed record RunState
             Subjects = Subjects.SetItem(subject.Job, subject),
             Requests = Requests.Remove(subject.Job),
             Succeeded = Succeeded.Remove(subject.Job),
+            TreeOfSubject = TreeOfSubject.SetItem(subject.Job, Tree),
         },
         RequestRecord request => this with
         {
@@ -52,6 +59,7 @@ internal sealed record RunState
         {
             Succeeded = Succeeded.SetItem(success.Job, success),
             Open = Open.Remove(success.Job),
+            TreeOfSuccess = Tree is null ? TreeOfSuccess : TreeOfSuccess.SetItem(success.Job, Tree),
             BeforeMove = BeforeMove.Remove(success.Job),
         },
         CheckoutRecord checkout => this with { Tree = checkout.Tree, BeforeMove = checkout.Outdates ? [.. Succeeded.Keys] : BeforeMove },

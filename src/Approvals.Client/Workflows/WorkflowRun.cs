@@ -50,8 +50,8 @@ internal sealed class WorkflowRun : IRunView, IDisposable
         journal.OnWriteFailure = stop.Cancel;
         progress = new RunProgress(workflow, journal.RunId, options, gates, IsFinished);
         var outputFiles = new OutputFiles(workflow.Jobs, handlers, journal, stop.Token);
-        subjects = new ApprovalSubjects(jobs, handlers, results, outputFiles, journal, stop.Token);
-        checkout = new CheckoutMoves(workflow, handlers, gates, demand, journal);
+        checkout = new CheckoutMoves(jobs, handlers, gates, journal);
+        subjects = new ApprovalSubjects(jobs, handlers, results, outputFiles, checkout, journal, stop.Token);
         reporter = new ResultReporter(results, gates, progress.Say, stop.Token);
         handlerCalls = new HandlerCalls(workflow, journal, gates, demand, results, subjects, stop.Token)
         {
@@ -230,7 +230,7 @@ internal sealed class WorkflowRun : IRunView, IDisposable
     }
 
     private bool IsOutdated(Step.Success success) =>
-        checkout.IsOutdated(success.Job) || !handlerCalls.Handlers[success.Job.Type].StillCounts(success.Result);
+        checkout.MustRunAgain(success.Job) || !handlerCalls.Handlers[success.Job.Type].StillCounts(success.Result);
 
     private async Task<T> WatchAsync<T>(IReadOnlyList<Step.Success> approvals, Func<Task<T>> wait)
     {

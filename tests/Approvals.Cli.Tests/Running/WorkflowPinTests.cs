@@ -170,6 +170,7 @@ public sealed class WorkflowPinTests(RealService service) : IClassFixture<RealSe
         resumed.Error.ShouldContain("build: running: another commit is checked out");
         resumed.Error.ShouldContain("ship: running: fixed");
         resumed.Error.ShouldContain("notify: already succeeded");
+        resumed.Error.ShouldNotContain("changed during this run");
     }
 
     [Fact]
@@ -199,6 +200,38 @@ public sealed class WorkflowPinTests(RealService service) : IClassFixture<RealSe
 
         resumed.Exit.ShouldBe(0, resumed.Error);
         (failed.Error + resumed.Error).Split("build: started").Length.ShouldBe(2);
+    }
+
+    [Fact]
+    public async Task Commit_during_a_job_warns_that_the_build_is_older()
+    {
+        Write(
+            Job("build", "", "cp deploy.sh out/built"), Job("test", "build", $"echo 2 >> deploy.sh; {Commit}"),
+            $"id: gate, dependencies: [test], {Gate}", Job("ship", "gate", "cat out/built"));
+        using var shell = scripts.Start(Checkout + Command);
+
+        (await WarningsOfNextAsync(shell, first: "")).ShouldContain("Files changed during this run: deploy.sh.");
+    }
+
+    [Fact]
+    public async Task Commit_after_an_approved_job_stops_the_run_until_the_earlier_commit_is_back()
+    {
+        Write(
+            Job("build", "", "cp deploy.sh out/built"), $"id: first, dependencies: [build], {Gate}", Job("stage", "first", "echo"),
+            $"id: second, dependencies: [stage], {Gate}", Job("ship", "second", "cat out/built"));
+        using var shell = scripts.Start(Checkout + Command);
+        var first = await Approver.IdInAsync(shell);
+        await scripts.Ann.ApproveAsync(first);
+        var second = await Approver.NextIdInAsync(shell, first);
+        await scripts.RunAsync($"echo other > deploy.sh; {Commit}");
+
+        await scripts.Ann.ApproveAsync(second);
+
+        var stopped = await shell.EndAsync();
+        stopped.Exit.ShouldBe(14, stopped.Error);
+        stopped.Error.ShouldContain("ran at another commit");
+        (await scripts.RunAsync(Command)).Exit.ShouldBe(14);
+        (await scripts.RunAsync($"git checkout -q HEAD~1; {Command}")).Error.ShouldContain("ship: running: echo deployed");
     }
 
     [Theory]
