@@ -128,7 +128,7 @@ public sealed class TypeScriptSampleTests(LiveService service)
 
     [Theory]
     [InlineData(true, "Refunded 120 EUR to 4711.")]
-    [InlineData(false, "Rejected: Do not repeat this call. Follow the feedback. Approver's reason: too much")]
+    [InlineData(false, "Rejected: too much")]
     public async Task Agent_run_goes_on_with_the_decision(bool approves, string result)
     {
         await TypeScriptPackage.SamplesCompiledAsync();

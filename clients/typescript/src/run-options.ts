@@ -30,7 +30,7 @@ export interface Decision {
   reasonCode?: ReasonCode;
   /** The values that the approver suggests. They are not approved. */
   suggestion?: Suggestion;
-  /** After a rejection with a reason, the text for a model: what to do, the suggested values and the feedback. */
+  /** After a request for changes, the text for a model: what to do, the suggested values and the feedback. */
   advice?: string;
   /** The values that the question asked for. */
   inputs: Record<string, unknown> | null;

@@ -26,8 +26,7 @@ for (const program of ["langgraph.js", "openai-agents.js", "ai-sdk.js"]) {
     for (const id of again) await approver.approve(id);
     assert.equal(await restarted.ended, 0, restarted.output);
     // The SDK of Vercel first tells the results of the approved calls.
-    const rejected = "Rejected: Do not repeat this call. Follow the feedback. Approver's reason: too much";
-    assert.deepEqual(restarted.output.trim().split("\n").slice(-3).sort(), ["Refunded 5 EUR.", "Refunded 7 EUR.", rejected]);
+    assert.deepEqual(restarted.output.trim().split("\n").slice(-3).sort(), ["Refunded 5 EUR.", "Refunded 7 EUR.", "Rejected: too much"]);
     if (program !== "langgraph.js") assert.deepEqual(readdirSync(folder), []);
   });
 }

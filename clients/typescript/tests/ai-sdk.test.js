@@ -30,8 +30,5 @@ test("The provider receives the decisions on provider-executed tool calls", asyn
   await runApproved(new ToolLoopAgent({ model }), "Two refunds, please.", { approvers: ["group:ops"], onAsked });
 
   const responses = prompts[1].filter(({ role }) => role === "tool").flatMap(({ content }) => content).filter(({ type }) => type === "tool-approval-response");
-  assert.deepEqual(responses.map(({ approvalId, approved, reason }) => [approvalId, approved, reason]), [
-    ["approval_5", true, "votes"],
-    ["approval_5000", false, "Do not repeat this call. Follow the feedback. Approver's reason: too much"],
-  ]);
+  assert.deepEqual(responses.map(({ approvalId, approved, reason }) => [approvalId, approved, reason]), [["approval_5", true, "votes"], ["approval_5000", false, "too much"]]);
 });

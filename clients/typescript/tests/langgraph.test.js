@@ -17,7 +17,7 @@ test("Calls that LangChain's middleware stops get an answer in its form", async 
   ]);
   const onAsked = ({ id, context }) => void (context.toolCall.arguments.amount > 1_000 ? approver.reject(id, "too much") : approver.approve(id));
   const { result } = await runApproved(graph, {}, { configurable: { thread_id: "1" } }, { approvers, onAsked, question: ({ name, arguments: { amount } }) => ({ title: `${name} ${amount}` }) });
-  const rejected = { type: "reject", message: "Rejected: Do not repeat this call. Follow the feedback. Approver's reason: too much" };
+  const rejected = { type: "reject", message: "Rejected: too much" };
   assert.deepEqual(result, [{ decisions: [{ type: "approve" }, rejected] }, rejected]);
 });
 
