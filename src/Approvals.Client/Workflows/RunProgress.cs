@@ -24,7 +24,7 @@ internal sealed class RunProgress(Workflow workflow, string runId, WorkflowOptio
     {
         if (options.JournalFile is null || result.Status != JobStatus.Failed || !gates.HasHandler(job))
             return null;
-        const string Advice = "To ask again without repeating finished jobs, resume the run";
+        const string Advice = "To ask again, resume the run";
         return ApprovalOutput.Find(result) switch
         {
             _ when result.ErrorCode == ErrorCodes.Revoked => $"{Advice} with {options.AskAgainName}.",

@@ -39,6 +39,8 @@ public sealed class EarlierObjections
     public IEnumerable<RequestNotice> List(ShownNames names, IReadOnlyList<RequestNotice> others)
     {
         var unnamed = objections.FindAll(one => !one.IsVerdict || !others.Any(notice => notice.Related == one.Request.Id));
+        // One person's later comments must not displace what another person has said.
+        unnamed = [.. unnamed.DistinctBy(one => one.By).Union(unnamed)];
         foreach (var (request, by, verb, at, text, _) in unnamed.Take(MostShown))
         {
             var statement = $"{names.Text(by)} {verb} {NameOf(request)}";

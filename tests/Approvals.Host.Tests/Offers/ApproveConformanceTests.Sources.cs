@@ -17,7 +17,7 @@ public sealed partial class ApproveConformanceTests
             var output = await places.ReadAsync(place, id);
             string[] phrases = place == ApprovePlaces.Bulk
                 ? ["shop-named", "Skip <3-D> Secure", "Change 2", "2 commits since the last run"]
-                : ["shop-named: Skip <3-D> Secure", "c2c2c2c Change 2", "2 commits since the last run"];
+                : ["shop-named: Skip <3-D> Secure", "Commit c2c2c2c", "Change 2", "2 commits since the last run"];
             foreach (var phrase in phrases)
                 System.Net.WebUtility.HtmlDecode(output.Text).ShouldContain(phrase, customMessage: place);
             output.OffersApprove.ShouldBeTrue(place);
