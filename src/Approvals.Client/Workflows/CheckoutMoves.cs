@@ -62,9 +62,9 @@ internal sealed class CheckoutMoves
         return JobResult.Failure(reason) with { ErrorCode = ErrorCodes.Expired };
     }
 
-    /// <summary>The committed files that have changed since the commands before a gate ended.</summary>
+    /// <summary>The committed files that have changed since the commands before a gate started.</summary>
     public IEnumerable<string> ChangesBefore(Job gate) =>
-        CommandsBefore(gate).DistinctBy(job => journal.Current.TreeOfSuccess.GetValueOrDefault(job.Id)).SelectMany(ChangesSince);
+        CommandsBefore(gate).Select(job => journal.Current.TreeOfStart.GetValueOrDefault(job.Id)).Distinct().SelectMany(ChangesSince);
 
     /// <summary>True if all commands before a gate have run at a newer commit than that of its last request.</summary>
     public bool IsRebuilt(Job gate)
@@ -77,7 +77,9 @@ internal sealed class CheckoutMoves
     }
 
     /// <summary>A job without a command is outdated too, so that the jobs before it are tested.</summary>
-    private bool IsOutdated(Job job) => journal.Current.BeforeMove.Contains(job.Id) && CanRunCommands(job) && ChangesSince(job).Any();
+    private bool IsOutdated(Job job) => journal.Current.BeforeMove.Contains(job.Id)
+        && CanRunCommands(job)
+        && ChangesSince(journal.Current.TreeOfSuccess.GetValueOrDefault(job.Id)).Any();
 
     private bool HasApprovedJobRun()
     {
@@ -89,11 +91,10 @@ internal sealed class CheckoutMoves
 
     private bool HasCommand(Job job) => CanRunCommands(job) && handlers[job.Type].Describe(job) is not null;
 
-    private IEnumerable<string> ChangesSince(Job job)
+    private IEnumerable<string> ChangesSince(string? tree)
     {
-        var state = journal.Current;
-        var tree = state.TreeOfSuccess.GetValueOrDefault(job.Id);
-        return tree is null || tree == state.Tree ? [] : reader?.CompareTrees(tree, state.Tree!) ?? [];
+        var current = journal.Current.Tree;
+        return tree is null || tree == current ? [] : reader?.CompareTrees(tree, current!) ?? [];
     }
 
     private List<Job> CommandsBefore(Job gate) => reader is null ? [] : [.. IdsBefore([gate]).Select(id => jobs[id]).Where(HasCommand)];

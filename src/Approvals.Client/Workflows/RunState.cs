@@ -25,6 +25,9 @@ internal sealed record RunState
     /// <summary>The latest <see cref="CheckoutRecord.Tree"/>; null if none is recorded.</summary>
     public string? Tree { get; private init; }
 
+    /// <summary>The <see cref="Tree"/> when each job's command last started.</summary>
+    public ImmutableDictionary<string, string?> TreeOfStart { get; private init; } = ImmutableDictionary<string, string?>.Empty;
+
     /// <summary>The <see cref="Tree"/> when each job last succeeded.</summary>
     public ImmutableDictionary<string, string?> TreeOfSuccess { get; private init; } = ImmutableDictionary<string, string?>.Empty;
 
@@ -51,6 +54,7 @@ internal sealed record RunState
         StartRecord start => this with
         {
             Open = Open.SetItem(start.Job, start),
+            TreeOfStart = TreeOfStart.SetItem(start.Job, Tree),
             Repeated = Open.TryGetValue(start.Job, out var earlier) ? Repeated.Add(earlier) : Repeated,
         },
         ProcessRecord process => this with { Processes = Processes.SetItem(process.Job, process) },

@@ -206,8 +206,8 @@ public sealed class WorkflowPinTests(RealService service) : IClassFixture<RealSe
     public async Task Commit_during_a_job_warns_that_the_build_is_older()
     {
         Write(
-            Job("build", "", "cp deploy.sh out/built"), Job("test", "build", $"echo 2 >> deploy.sh; {Commit}"),
-            $"id: gate, dependencies: [test], {Gate}", Job("ship", "gate", "cat out/built"));
+            Job("build", "", $"cp deploy.sh out/built; echo 2 >> deploy.sh; {Commit}"), $"id: gate, dependencies: [build], {Gate}",
+            Job("ship", "gate", "cat out/built"));
         using var shell = scripts.Start(Checkout + Command);
 
         (await WarningsOfNextAsync(shell, first: "")).ShouldContain("Files changed during this run: deploy.sh.");
