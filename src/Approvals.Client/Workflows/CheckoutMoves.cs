@@ -12,21 +12,24 @@ internal sealed class CheckoutMoves
     private readonly Lock reading = new();
     private readonly IReadOnlyDictionary<string, Job> jobs;
     private readonly IReadOnlyDictionary<string, IJobHandler> handlers;
+    private readonly ApprovalDemand demand;
     private readonly RunJournal journal;
 
-    /// <summary>The IDs of the jobs that any approval depends on.</summary>
+    /// <summary><see cref="IdsBefore"/> all gates.</summary>
     private readonly HashSet<string> beforeGates;
 
-    /// <summary>Null if no approval depends on a job whose handler can read the checkout.</summary>
+    /// <summary>Null if none of those jobs has a handler that can read the checkout.</summary>
     private readonly IFileJobHandler? reader;
 
     public CheckoutMoves(
-        IReadOnlyDictionary<string, Job> jobs, IReadOnlyDictionary<string, IJobHandler> handlers, ApprovalJobs gates, RunJournal journal)
+        IReadOnlyDictionary<string, Job> jobs, IReadOnlyDictionary<string, IJobHandler> handlers, ApprovalJobs gates,
+        ApprovalDemand demand, RunJournal journal)
     {
+        this.demand = demand;
         this.jobs = jobs;
         this.handlers = handlers;
         this.journal = journal;
-        beforeGates = IdsBefore(jobs.Values.Where(gates.Contains));
+        beforeGates = IdsBefore([.. jobs.Values.Where(gates.Contains)]);
         reader = beforeGates.Select(id => handlers[jobs[id].Type]).OfType<IFileJobHandler>().FirstOrDefault();
     }
 
@@ -72,19 +75,17 @@ internal sealed class CheckoutMoves
         var state = journal.Current;
         if (state.TreeOfSubject.GetValueOrDefault(gate.Id) is not { } asked || asked == state.Tree)
             return false;
-        var trees = CommandsBefore(gate).ConvertAll(job => state.TreeOfSuccess.GetValueOrDefault(job.Id));
+        var trees = CommandsBefore(gate).ConvertAll(job => state.TreeOfStart.GetValueOrDefault(job.Id));
         return trees.Count > 0 && trees.TrueForAll(tree => tree == state.Tree);
     }
 
     /// <summary>A job without a command is outdated too, so that the jobs before it are tested.</summary>
-    private bool IsOutdated(Job job) => journal.Current.BeforeMove.Contains(job.Id)
-        && CanRunCommands(job)
-        && ChangesSince(journal.Current.TreeOfSuccess.GetValueOrDefault(job.Id)).Any();
+    private bool IsOutdated(Job job) => CanRunCommands(job) && ChangesSince(journal.Current.BeforeMove.GetValueOrDefault(job.Id)).Any();
 
     private bool HasApprovedJobRun()
     {
         var state = journal.Current;
-        return state.BeforeMove.Any(id => state.Succeeded.GetValueOrDefault(id)?.Approvals.Count > 0 && HasCommand(jobs[id]));
+        return state.BeforeMove.Keys.Any(id => state.Succeeded.GetValueOrDefault(id)?.Approvals.Count > 0 && HasCommand(jobs[id]));
     }
 
     private bool CanRunCommands(Job job) => handlers[job.Type] is IFileJobHandler;
@@ -99,10 +100,15 @@ internal sealed class CheckoutMoves
 
     private List<Job> CommandsBefore(Job gate) => reader is null ? [] : [.. IdsBefore([gate]).Select(id => jobs[id]).Where(HasCommand)];
 
-    private HashSet<string> IdsBefore(IEnumerable<Job> gates)
+    /// <summary>The jobs that the gates depend on, and those that need no approval but that a job after the gates depends on.</summary>
+    private HashSet<string> IdsBefore(List<Job> gates)
     {
-        var found = new HashSet<string>(StringComparer.Ordinal);
-        var next = new Stack<Job>(gates);
+        var gateIds = gates.Select(gate => gate.Id).ToHashSet(StringComparer.Ordinal);
+        var found = jobs.Values.Where(job => demand.RequiredBy(job.Id).Any(gateIds.Contains))
+            .SelectMany(job => job.Dependencies)
+            .Where(id => demand.RequiredBy(id).Count == 0)
+            .ToHashSet(StringComparer.Ordinal);
+        var next = new Stack<Job>(gates.Concat(found.Select(id => jobs[id])));
         while (next.TryPop(out var job))
         {
             foreach (var id in job.Dependencies.Where(found.Add))

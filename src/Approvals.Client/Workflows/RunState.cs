@@ -28,14 +28,11 @@ internal sealed record RunState
     /// <summary>The <see cref="Tree"/> when each job's command last started.</summary>
     public ImmutableDictionary<string, string?> TreeOfStart { get; private init; } = ImmutableDictionary<string, string?>.Empty;
 
-    /// <summary>The <see cref="Tree"/> when each job last succeeded.</summary>
-    public ImmutableDictionary<string, string?> TreeOfSuccess { get; private init; } = ImmutableDictionary<string, string?>.Empty;
-
     /// <summary>The <see cref="Tree"/> when each gate last recorded its subject.</summary>
     public ImmutableDictionary<string, string?> TreeOfSubject { get; private init; } = ImmutableDictionary<string, string?>.Empty;
 
-    /// <summary>The jobs that last succeeded before the checkout was changed outside the run.</summary>
-    public ImmutableHashSet<string> BeforeMove { get; private init; } = [];
+    /// <summary>The jobs that last succeeded before someone else changed the checkout, with the tree before that change.</summary>
+    public ImmutableDictionary<string, string?> BeforeMove { get; private init; } = ImmutableDictionary<string, string?>.Empty;
 
     public RunState With(JournalRecord record) => record switch
     {
@@ -63,10 +60,14 @@ internal sealed record RunState
         {
             Succeeded = Succeeded.SetItem(success.Job, success),
             Open = Open.Remove(success.Job),
-            TreeOfSuccess = Tree is null ? TreeOfSuccess : TreeOfSuccess.SetItem(success.Job, Tree),
             BeforeMove = BeforeMove.Remove(success.Job),
         },
-        CheckoutRecord checkout => this with { Tree = checkout.Tree, BeforeMove = checkout.Outdates ? [.. Succeeded.Keys] : BeforeMove },
+        CheckoutRecord { Outdates: true } checkout => this with
+        {
+            Tree = checkout.Tree,
+            BeforeMove = Succeeded.Keys.ToImmutableDictionary(job => job, job => BeforeMove.GetValueOrDefault(job, Tree)),
+        },
+        CheckoutRecord checkout => this with { Tree = checkout.Tree },
         _ => throw new ArgumentOutOfRangeException(nameof(record)),
     };
 }

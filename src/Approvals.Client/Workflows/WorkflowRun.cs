@@ -50,7 +50,7 @@ internal sealed class WorkflowRun : IRunView, IDisposable
         journal.OnWriteFailure = stop.Cancel;
         progress = new RunProgress(workflow, journal.RunId, options, gates, IsFinished);
         var outputFiles = new OutputFiles(workflow.Jobs, handlers, journal, stop.Token);
-        checkout = new CheckoutMoves(jobs, handlers, gates, journal);
+        checkout = new CheckoutMoves(jobs, handlers, gates, demand, journal);
         subjects = new ApprovalSubjects(jobs, handlers, results, outputFiles, checkout, journal, stop.Token);
         reporter = new ResultReporter(results, gates, progress.Say, stop.Token);
         handlerCalls = new HandlerCalls(workflow, journal, gates, demand, results, subjects, stop.Token)

@@ -189,6 +189,17 @@ public sealed class WorkflowPinTests(RealService service) : IClassFixture<RealSe
     }
 
     [Fact]
+    public async Task Build_beside_the_approval_runs_again_after_a_commit()
+    {
+        Write(Job("build", "", "cp deploy.sh out/built"), $"id: gate, {Gate}", Job("ship", "gate, build", "cat out/b*; printenv READY"));
+        await scripts.ApproveAfterAsync(Checkout + Command + " --no-pin out", "true");
+
+        var (resumed, _) = await scripts.ApproveAfterAsync($"echo fixed > deploy.sh; {Commit}; READY=1 {Command} --no-pin out", "true");
+
+        resumed.Error.ShouldContain("ship: running: fixed");
+    }
+
+    [Fact]
     public async Task Commit_of_the_run_itself_repeats_no_job()
     {
         Write(
@@ -217,7 +228,8 @@ public sealed class WorkflowPinTests(RealService service) : IClassFixture<RealSe
     public async Task Commit_after_an_approved_job_stops_the_run_until_the_earlier_commit_is_back()
     {
         Write(
-            Job("build", "", "cp deploy.sh out/built"), $"id: first, dependencies: [build], {Gate}", Job("stage", "first", "echo"),
+            Job("build", "", "cp deploy.sh out/built"), Job("bump", "build", $"echo 2 >> .gitignore; {Commit}"),
+            $"id: first, dependencies: [bump], {Gate}", Job("stage", "first", "echo"),
             $"id: second, dependencies: [stage], {Gate}", Job("ship", "second", "cat out/built"));
         using var shell = scripts.Start(Checkout + Command);
         var first = await Approver.IdInAsync(shell);
