@@ -49,7 +49,8 @@ public sealed class RequestNoticeReader(
             if (Visibility.MayQuoteToDelegate(other, approval, received))
                 return true;
             var readers = InboxRow.Of(other).Select(row => row.Principal).ToHashSet(StringComparer.Ordinal);
-            return readers.Contains(recipient) || InboxRow.Of(approval).Where(row => row.Open).All(row => readers.Contains(row.Principal));
+            var asked = InboxRow.Of(approval).Where(row => row.Open).ToList();
+            return readers.Contains(recipient) || (asked.Count > 0 && asked.TrueForAll(row => readers.Contains(row.Principal)));
         }
     }
 

@@ -18,16 +18,20 @@ public sealed class EarlierObjections
     private readonly Approval approval;
     private readonly List<Objection> objections;
 
+    /// <summary>True if a request of the same requester, which the reader may not see, was rejected or revoked.</summary>
+    private readonly bool hasHiddenVerdict;
+
     /// <param name="earlier">The group's requests since its last run, newest first.</param>
     /// <param name="mayRead">Says whether the reader may see another request.</param>
     public EarlierObjections(Approval approval, IEnumerable<Approval> earlier, Func<Approval, bool> mayRead)
     {
         this.approval = approval;
-        objections = earlier.TakeWhile(other => other is not Approval.Decided { Revocation: null, Decision.Outcome: Outcome.Approved })
-            .Where(other => !SourceComparison.Of(approval, other).IsBehind && mayRead(other))
+        var isReadable = earlier.TakeWhile(other => other is not Approval.Decided { Revocation: null, Decision.Outcome: Outcome.Approved })
+            .Where(other => !SourceComparison.Of(approval, other).IsBehind)
             .SelectMany(ObjectionsTo)
-            .OrderByDescending(objection => (objection.IsVerdict, objection.At))
-            .ToList();
+            .ToLookup(objection => mayRead(objection.Request));
+        objections = [.. isReadable[true].OrderByDescending(objection => (objection.IsVerdict, objection.At))];
+        hasHiddenVerdict = isReadable[false].Any(one => one.IsVerdict && one.Request.Request.Requester == approval.Request.Requester);
     }
 
     public IEnumerable<Principal> Authors => objections.Select(objection => objection.By).Distinct();
@@ -47,6 +51,8 @@ public sealed class EarlierObjections
             yield return new RequestNotice(statement) { At = at, Detail = NoticeText.Quotation(text), Related = request.Id };
         }
 
+        if (hasHiddenVerdict)
+            yield return new RequestNotice("An earlier request with the same concurrency value was rejected or revoked");
         if (unnamed.Count > MostShown)
         {
             var statement = $"Earlier requests have {Quantity.Of(unnamed.Count - MostShown, "more remark")}";

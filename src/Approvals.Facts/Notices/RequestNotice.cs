@@ -18,8 +18,8 @@ public sealed record RequestNotice(string Statement)
     /// <summary>False for routine information, such as the reason for a delegation.</summary>
     public bool IsWarning { get; init; } = true;
 
-    /// <summary>The name under which a place lists a notice that is not a warning.</summary>
-    public string Label { get; init; } = "Note";
+    /// <summary>Set for a line in the list of commits. A place shows it under this name, after the request's highlights.</summary>
+    public string? Label { get; init; }
 
     /// <summary>True for a warning that independent requests of one job, such as refunds, cause for each other.</summary>
     public bool AllowsBulkApproval { get; init; }

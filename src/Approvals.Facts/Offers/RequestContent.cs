@@ -34,7 +34,8 @@ public sealed class RequestContent
         var noticeTexts = notices.ToLookup(
             notice => notice.IsWarning, notice => (notice.Label, Text: notice.Text(at => LocalTime.Text(at, zone))));
         RequestWarnings = [.. noticeTexts[true].Select(notice => notice.Text), .. Facts.Warnings];
-        Notes = [.. StartTimeOf(request, zone), .. noticeTexts[false].Select(notice => Note(notice.Label, notice.Text))];
+        var routine = noticeTexts[false].ToLookup(notice => notice.Label is null, notice => Note(notice.Label ?? "Note", notice.Text));
+        Notes = [.. StartTimeOf(request, zone), .. routine[true]];
         Description = description.Visible;
         HasTarget = request.Administration?.Target is not null;
         HasChangedFiles = request.Execution?.HasChangedFiles == true;
@@ -50,6 +51,7 @@ public sealed class RequestContent
             .. Facts.Highlights.Where(item => item.Value is not BriefValue.Known)
                 .Select(item => NamedValue.Of(item, zone) with { IsHighlight = true }),
             .. description.Hidden.Select(part => Note(part.Key, part.Value)),
+            .. routine[false],
         ];
         OtherValues = [.. Facts.Values.Select(fact => NamedValue.Of(Facts.ItemOf(fact), zone))];
         CountedValues = request.HasPolicyHighlights ? OtherValues.Count : 0;
@@ -81,7 +83,8 @@ public sealed class RequestContent
     public IReadOnlyList<ArtifactFact> PairedValues { get; }
 
     /// <summary>
-    /// The unchecked rejection rules, how approvers were chosen, routine notices, the short highlights, and the description's hidden text.
+    /// The unchecked rejection rules, how approvers were chosen, routine notices, the short highlights, the description's hidden text,
+    /// and the commits.
     /// </summary>
     public IReadOnlyList<NamedValue> KeyValues { get; }
 

@@ -3,7 +3,7 @@ using Approvals.Facts.Notices;
 
 namespace Approvals.Facts.Sources;
 
-/// <summary>The commits since the last run, for a message or card. Its heading already names the newest commit.</summary>
+/// <summary>The commits since the last run, for a message or card.</summary>
 public static class CommitNotes
 {
     public static IEnumerable<RequestNotice> Of(ShippedChanges changes)
@@ -11,7 +11,7 @@ public static class CommitNotes
         if (!changes.HasLastRun || changes.Summary is not { } summary)
             yield break;
         yield return Note("Changes", summary);
-        foreach (var commit in changes.Commits.Skip(1))
+        foreach (var commit in changes.Commits)
             yield return Note($"Commit {CheckoutReport.Short(commit.Id)}", SourceText.SubjectOf(commit) ?? "No subject was sent.");
     }
 

@@ -170,6 +170,17 @@ public sealed partial class ApproveConformanceTests
         await ShouldShowAsync(next, "revoked the approval of an earlier request with the same concurrency value", "The tests are red");
     }
 
+    [Fact]
+    public async Task Rejection_of_a_request_for_other_approvers_is_mentioned_without_its_content()
+    {
+        var body = new { title = "Secret", approvers = (string[])["user:eve"], workflowId = "shop-hidden", concurrency = "shop-hidden" };
+        await places.VoteAsync(await places.CreateAsAsync(Job, body), "reject", new { reason = "Merger" }, voter: "eve");
+
+        var texts = await ShouldShowAsync(await AskToShipAsync("shop-hidden", source: null), "value was rejected or revoked");
+
+        texts.ShouldAllBe(text => !text.Contains("Merger"));
+    }
+
     private Task<string> AskToShipAsync(string concurrency, object? source, string title = "./rollout.sh")
     {
         var context = new { command = "./rollout.sh", run = Guid.NewGuid() };
