@@ -190,8 +190,7 @@ public sealed class TypeScriptSampleTests(LiveService service)
             }
 
             (await run.ExitAsync()).ShouldBe(0, run.Output);
-            run.Output.ShouldContain("The tool said: Refunded 5 EUR to 4711. | Rejected: Do not repeat this call.");
-            run.Output.ShouldContain("Approver's reason: too much");
+            run.Output.ShouldContain("The tool said: Refunded 5 EUR to 4711. | Rejected: too much");
             File.Exists(file).ShouldBeFalse();
         }
         finally
