@@ -107,7 +107,7 @@ def answer(project: str, job: Dict[str, Any], deployment: Optional[int]) -> None
 
 def is_final(refusal: NotApproved) -> bool:
     if isinstance(refusal, ApprovalsException):
-        return refusal.code in (ErrorCodes.REVOKED, ErrorCodes.ERASED)
+        return refusal.code in (ErrorCodes.REVOKED, ErrorCodes.ERASED, ErrorCodes.SUPERSEDED)
     return isinstance(refusal, Rejected)
 
 

@@ -87,7 +87,7 @@ else:
 
 _PATIENT = 20
 
-_FINAL = (ErrorCodes.REVOKED, ErrorCodes.ERASED)
+_FINAL = (ErrorCodes.REVOKED, ErrorCodes.ERASED, ErrorCodes.SUPERSEDED)
 _USED_UP = (ErrorCodes.ALREADY_COLLECTED, ErrorCodes.EXPIRED)
 
 
@@ -100,9 +100,10 @@ class ApprovalOperator(BaseOperator):
 
     An approval counts for one try of the task: "Clear" asks anew, and so does
     a retry after the function has failed. A try that ended while people decide
-    is followed by one that waits for the same decision. A rejection or a
-    revocation ends the task without a retry. An approval that expires before
-    the function starts is requested again.
+    is followed by one that waits for the same decision. A rejection, a
+    revocation or the start of a newer request in the same concurrency group
+    ends the task without a retry. An approval that expires before the function
+    starts is requested again.
 
     The request expires after `execution_timeout`. It is withdrawn if the task
     is cleared or its state is set manually while it waits.
