@@ -84,7 +84,7 @@ public sealed class RollbackAfterUseTests
             gate.approved("Refund {amount}", approvers=["group:ops"])(lambda amount: amount)(5)
             """);
         folder.Write("refund.mjs", $$"""
-            import { gate } from "{{Built.Root}}/clients/typescript/dist/index.js";
+            import { gate } from "{{PackagedTypeScript.Module}}";
             await gate.approved("Refund {amount}", { approvers: ["group:ops"] }, async ({ amount }) => amount)({ amount: 5 });
             """);
     }

@@ -319,7 +319,7 @@ public sealed class StarterTests(RealService service) : IClassFixture<RealServic
             gate.ask("Deploy", approvers=["group:ops"])
             """);
         prepared.Folder.Write("deploy.mjs", $$"""
-            import { gate } from "{{Built.Root}}/clients/typescript/dist/index.js";
+            import { gate } from "{{PackagedTypeScript.Module}}";
             await gate.ask("Deploy", { approvers: ["group:ops"] });
             """);
         return prepared;
