@@ -77,7 +77,8 @@ public sealed class FirstWeekTests(SqliteTestSite site) : IAsyncLifetime
         await Eventually.Async(async () =>
         {
             await ann.GotoAsync(request);
-            return !(await ann.Locator(".notified").InnerTextAsync()).Contains(" yet.", StringComparison.Ordinal);
+            // The section is collapsed, so its inner text is always empty.
+            return !(await ann.Locator(".notified").TextContentAsync())!.Contains(" yet.", StringComparison.Ordinal);
         });
         await Expect(ann.Locator(".notified p", new() { HasText = "were notified by email" })).ToHaveTextAsync(Pattern("Maya.* and Omar"));
         await Expect(ann.Locator(".notified p", new() { HasText = "were notified in Slack" })).ToHaveTextAsync(Pattern("Maya.* and Omar"));

@@ -139,7 +139,8 @@ public sealed class SelectionTests(BrowserTestSite site)
                 title,
                 approvers = new[] { "user:" + approver },
                 timeoutMs = 600_000 * (ids.Count + 1),
-                context = new { amount },
+                // Without the approver, this would repeat a request that another test has approved, and get a notice.
+                context = new { amount, approver },
                 highlights = new[] { new { label = "Amount", path = "/amount", kind = "money", currency = "USD" } },
             }));
         }

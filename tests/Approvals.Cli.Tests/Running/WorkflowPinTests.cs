@@ -191,10 +191,12 @@ public sealed class WorkflowPinTests(RealService service) : IClassFixture<RealSe
     [Fact]
     public async Task Build_beside_the_approval_runs_again_after_a_commit()
     {
-        Write(Job("build", "", "cp deploy.sh out/built"), $"id: gate, {Gate}", Job("ship", "gate, build", "cat out/b*; printenv READY"));
-        await scripts.ApproveAfterAsync(Checkout + Command + " --no-pin out", "true");
+        // The build ends before or after the request. A file that 'ship' named would be pinned, and the run would then ask twice.
+        var ship = Job("ship", "gate, build", "git config test.built; printenv READY");
+        Write(Job("build", "", """git config test.built "$(cat deploy.sh)" """), $"id: gate, {Gate}", ship);
+        await scripts.ApproveAfterAsync(Checkout + Command, "true");
 
-        var (resumed, _) = await scripts.ApproveAfterAsync($"echo fixed > deploy.sh; {Commit}; READY=1 {Command} --no-pin out", "true");
+        var (resumed, _) = await scripts.ApproveAfterAsync($"echo fixed > deploy.sh; {Commit}; READY=1 {Command}", "true");
 
         resumed.Error.ShouldContain("ship: running: fixed");
     }

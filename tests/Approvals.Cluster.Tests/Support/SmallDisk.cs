@@ -32,7 +32,8 @@ internal sealed class SmallDisk : IDisposable
 
     public void Dispose()
     {
-        Shell.Run("umount", Path);
+        // A server in this process closes its files on its own thread, shortly after its test host is disposed.
+        Shell.Run("umount", "--lazy", Path);
         Directory.Delete(Path);
     }
 }
