@@ -14,12 +14,15 @@ COPY clients/typescript/README.md clients/typescript/
 COPY deploy/ deploy/
 COPY samples/ samples/
 # The core assemblies are compiled ahead of time, which shortens the start.
-RUN dotnet publish src/Approvals.Host -c Release -a $TARGETARCH -p:AheadOfTime=core -p:DebugType=none -p:RunAnalyzers=false -o /app --nologo && mkdir /data
+# Under Buildah's chroot isolation, a build server would outlive its step, and serve the next one without its mounts.
+RUN dotnet publish src/Approvals.Host -c Release -a $TARGETARCH -p:AheadOfTime=core \
+    -p:DebugType=none -p:RunAnalyzers=false -o /app --nologo --disable-build-servers \
+  && mkdir /data
 # The CLI that the server hands out at /download. ReadyToRun needs no native toolchain.
 RUN rid=linux-$(echo "$TARGETARCH" | sed s/amd64/x64/) \
   && dotnet publish src/Approvals.Cli -c Release -r "$rid" --self-contained -p:PublishSingleFile=true -p:PublishReadyToRun=true \
     -p:PublishTrimmed=true -p:EnableCompressionInSingleFile=true -p:DisableTransitiveFrameworkReferenceDownloads=true \
-    -p:DebugType=none -p:RunAnalyzers=false -o /cli --nologo \
+    -p:DebugType=none -p:RunAnalyzers=false -o /cli --nologo --disable-build-servers \
   && install -D -m 755 /cli/approvals "/app/cli/approvals-$rid"
 
 # The platform is said because buildah would go on with that of the first stage.
