@@ -1,5 +1,4 @@
 """The history for growth.py: copies of requests that a server has stored."""
-import hashlib
 import time
 
 from storage import call_hook, create_agent
@@ -89,10 +88,6 @@ def copy_statement(database: Sqlite | Postgres, table: str) -> str:
         WHERE t.{key} = c.original;"""
 
 
-def sha256(text: str) -> str:
-    return hashlib.sha256(text.encode()).hexdigest()
-
-
 def add_copies(
         database: Sqlite | Postgres, count: int, automatic: bool) -> None:
     """Copies one kind of request."""
@@ -131,8 +126,6 @@ def copy_requests(
     script += "".join(copy_statement(database, table) for table in tables)
     if isinstance(database, Sqlite):
         with database.connect() as file:
-            # The trigger on approval_requests names this function.
-            file.create_function("sha256", 1, sha256)
             file.executescript(f"""
                 PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF;
                 PRAGMA cache_size = -1000000;

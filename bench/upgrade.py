@@ -3,6 +3,7 @@
 import argparse
 import base64
 import contextlib
+import hashlib
 import hmac
 import http.client
 import json
@@ -66,6 +67,10 @@ def copied(names: list[str], new_id: str) -> list[str]:
     return [changed.get(name, "{}").format(name) for name in names]
 
 
+def sha256(text: str) -> str:
+    return hashlib.sha256(text.encode()).hexdigest()
+
+
 class Sqlite:
     name = "sqlite"
 
@@ -73,8 +78,10 @@ class Sqlite:
         self.connection_string = str(folder / "approvals.db")
 
     def connect(self) -> contextlib.closing[sqlite3.Connection]:
-        return contextlib.closing(
-            sqlite3.connect(self.connection_string, isolation_level=None))
+        file = sqlite3.connect(self.connection_string, isolation_level=None)
+        # The trigger on approval_requests calls this function.
+        file.create_function("sha256", 1, sha256)
+        return contextlib.closing(file)
 
     def column(self, sql: str) -> list[str]:
         with self.connect() as file:
