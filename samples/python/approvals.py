@@ -27,7 +27,7 @@ import urllib.request
 import uuid
 from typing import Callable, Optional
 
-VERSION = "0.7.0"
+VERSION = "0.8.0"
 
 
 class Refused(Exception):

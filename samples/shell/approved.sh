@@ -209,7 +209,7 @@ call() (
     fault=0
     if bearer=$(token); then
       response=$({ option header "Authorization: Bearer $bearer"; say "$configuration"; } |
-        curl -sS --max-time 70 -A approvals-shell/0.7.0 -K - -D - -w '\ncode: %{http_code} %{redirect_url}' "$@") || fault=$?
+        curl -sS --max-time 70 -A approvals-shell/0.8.0 -K - -D - -w '\ncode: %{http_code} %{redirect_url}' "$@") || fault=$?
       # 60: curl has refused the server's certificate, and has printed the cause. The exit code is the same for every cause.
       [ "$fault" != 60 ] || say 'If curl reports an unknown issuer or a self-signed certificate, set CURL_CA_BUNDLE to its PEM file.' >&2
     else

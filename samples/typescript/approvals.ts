@@ -53,7 +53,7 @@ export class Refused extends Error {
   }
 }
 
-const version = "0.7.0";
+const version = "0.8.0";
 
 const pause = (ms: number) => new Promise<void>((done) => setTimeout(done, ms));
 

@@ -38,6 +38,7 @@ provide_released_servers() {
     [0.4.0]=7172b720eab269729b33344d9ce7853e35f94cca
     [0.5.0]=65d23959132b7530ec2d91e5f12ebda1fce66d1e
     [0.6.0]=0efb1ef80afec750fe2847d72c34a0be15cf6c05
+    [0.7.0]=6ed655a2613f22aa72eb11caa030924908833f53
   )
   local version server
   step "earlier releases"

@@ -4,7 +4,7 @@ namespace Approvals.Testing;
 public static class ReleasedServer
 {
     /// <summary>The server of the only release that can run beside this build.</summary>
-    public static string Previous => Of("0.6.0");
+    public static string Previous => Of("0.7.0");
 
     /// <summary>The path of the server's assembly.</summary>
     /// <param name="version">A release, such as <c>0.2.0</c>.</param>
