@@ -7,10 +7,10 @@ namespace Approvals.Storage.Migrations;
 /// <param name="Version">The argument for <c>db migrate --to</c>.</param>
 public sealed record RollbackPlan(int Version, IReadOnlyList<DataLoss> Losses)
 {
-    public const string PreviousRelease = "0.6.0";
+    public const string PreviousRelease = "0.7.0";
 
     /// <summary>The newest migration that the previous release knows.</summary>
-    public const int PreviousSchema = 56;
+    public const int PreviousSchema = 59;
 
     /// <summary>False if the release can start without the rollback. It then ignores the data in <see cref="Losses"/>.</summary>
     public bool IsRequired { get; private init; }
