@@ -11,7 +11,7 @@ public sealed record Decision(Outcome Outcome, Cause Cause, IReadOnlyList<Princi
     /// <summary>The reason that was given with the last vote, the cancellation or the override; null if there was none.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>The reason for programs; null if no code applies, or if a version before 0.6.0 made the decision.</summary>
+    /// <summary>The reason for programs; null if no code applies. See also <see cref="UncodedReasons"/>.</summary>
     public ReasonCode? ReasonCode { get; init; }
 
     /// <summary>The values that a request for changes suggests, by JSON Pointer into the context; null if there are none.</summary>

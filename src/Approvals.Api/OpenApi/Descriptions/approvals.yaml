@@ -135,7 +135,7 @@ Decision:
     reason: >-
       An explanation for people, from the caller who decided, an `autoReject` rule or the server. Null if there is none, and after an
       erasure.
-    reasonCode: A machine-readable reason. Null if no code applies, or if a version before 0.6.0 made the decision.
+    reasonCode: A machine-readable reason. Null if no code applies.
     suggestion: The values that a request for changes suggests, by JSON Pointer into the context. Absent if there are none.
     inputs: The approved input values by name, or the values of the last rejecting vote. Null if there are none, and after an erasure.
     at: The time of the decision.
