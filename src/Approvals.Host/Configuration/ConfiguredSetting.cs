@@ -1,7 +1,7 @@
 namespace Approvals.Host.Configuration;
 
 /// <summary>A setting that has a value in the configuration. It has no ToString, because the value may be a secret.</summary>
-/// <param name="path">The key in the configuration. It differs from the setting's name in letter case, or if it is an earlier name.</param>
+/// <param name="path">The key in the configuration. Its letter case can differ from the setting's name.</param>
 internal sealed class ConfiguredSetting(SettingKey key, string path, string value, IConfigurationProvider source)
 {
     public SettingKey Key => key;
@@ -19,7 +19,7 @@ internal sealed class ConfiguredSetting(SettingKey key, string path, string valu
     {
         foreach (var (path, value) in configuration.AsEnumerable())
         {
-            if (!string.IsNullOrWhiteSpace(value) && SettingKey.Parse(SectionReader.CurrentNameOf(path)) is { } key)
+            if (!string.IsNullOrWhiteSpace(value) && SettingKey.Parse(path) is { } key)
                 yield return new ConfiguredSetting(key, path, value, ConfigurationSources.ProviderOf(configuration, path));
         }
     }

@@ -39,9 +39,7 @@ internal sealed class EffectiveSettings(IConfigurationRoot configuration, Servic
             return !other.Key.IsListItem;
         if (one.Key.IsFile)
             return RankOf(one) >= RankOf(other);
-        if (other.Key.IsFile)
-            return RankOf(one) > RankOf(other);
-        return SectionReader.CurrentNameOf(other.Path) != other.Path;
+        return other.Key.IsFile && RankOf(one) > RankOf(other);
     }
 
     private int RankOf(ConfiguredSetting setting) => configuration.Providers.ToList().IndexOf(setting.Source);

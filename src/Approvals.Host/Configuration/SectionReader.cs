@@ -17,13 +17,6 @@ public sealed class SectionReader(IConfigurationRoot root, string path, List<str
     /// <summary>Sections at the root that the framework, the log and tests read.</summary>
     private static readonly string[] SectionsOfOthers = ["hostBuilder", "Kestrel", "Serilog", "Testing"];
 
-    /// <summary>Settings that had another name in an earlier release, by their name of today. The earlier one still works.</summary>
-    private static readonly Dictionary<string, string> EarlierNames = new(StringComparer.OrdinalIgnoreCase)
-    {
-        ["Auth:MembershipTrust"] = "Channels:Slack:GroupsLast",
-        ["Database:WriterConnections"] = "Database:Lanes",
-    };
-
     /// <summary>The keys that were read, by the path of their section. All readers of one configuration share it.</summary>
     private readonly Dictionary<string, HashSet<string>> keysRead = parent?.keysRead ?? new(StringComparer.OrdinalIgnoreCase);
 
@@ -45,15 +38,6 @@ public sealed class SectionReader(IConfigurationRoot root, string path, List<str
     public string? EnvironmentWarning => UnreadSections(isEnvironment: true) is { Count: > 0 } unread
         ? $"Environment variables that start with {string.Join(" or ", unread.Select(section => section + "__"))} are ignored because they match no setting. Check their spelling."
         : null;
-
-    /// <summary>A warning about settings that are given under an earlier name; null when there are none.</summary>
-    public string? EarlierNamesWarning => EarlierNames.Where(name => root[name.Value] is not null).Select(name => $"{name.Value} is deprecated. Use {name.Key} instead.").ToList() is { Count: > 0 } found
-        ? string.Join(' ', found)
-        : null;
-
-    /// <summary>Returns the key itself, unless it is the earlier name of a setting.</summary>
-    public static string CurrentNameOf(string key) =>
-        EarlierNames.FirstOrDefault(name => name.Value.Equals(key, StringComparison.OrdinalIgnoreCase)).Key ?? key;
 
     public SectionReader Section(string key)
     {
@@ -167,7 +151,7 @@ public sealed class SectionReader(IConfigurationRoot root, string path, List<str
     {
         foreach (var (section, keys) in keysRead.Where(entry => entry.Key.Length > 0 && entry.Key != shared))
         {
-            foreach (var child in root.GetSection(section).GetChildren().Where(child => !keys.Contains(child.Key) && !EarlierNames.Values.Contains(child.Path, StringComparer.OrdinalIgnoreCase)))
+            foreach (var child in root.GetSection(section).GetChildren().Where(child => !keys.Contains(child.Key)))
                 faults.Add($"{child.Path} is not a known setting. Valid settings in {section}: {string.Join(", ", keys.Where(key => !key.EndsWith(FileSuffix, StringComparison.Ordinal)))}.");
         }
 
@@ -188,7 +172,7 @@ public sealed class SectionReader(IConfigurationRoot root, string path, List<str
     private string? Exact(string key)
     {
         MarkRead(key);
-        return NonEmpty(root[PathOf(key)]) ?? (EarlierNames.TryGetValue(PathOf(key), out var earlier) ? NonEmpty(root[earlier]) : null);
+        return NonEmpty(root[PathOf(key)]);
     }
 
     private void MarkRead(string key)

@@ -144,7 +144,7 @@ public sealed class ServiceSettings
         errors.AddRange(FrameworkSettings.FindErrors(configuration).Concat(settings.PasskeyErrors));
         string?[] warnings =
         [
-            LegacyEnvironmentVariables.WarningOf(configuration), ConfigurationSources.WarningOf(configuration), root.EnvironmentWarning, root.EarlierNamesWarning, settings.Auth.Jwt.Warning, settings.Auth.Scim?.Warning, settings.Nodes?.Remoting.StartupWarning,
+            LegacyEnvironmentVariables.WarningOf(configuration), ConfigurationSources.WarningOf(configuration), root.EnvironmentWarning, settings.Auth.Jwt.Warning, settings.Auth.Scim?.Warning, settings.Nodes?.Remoting.StartupWarning,
             settings.DataProtection.Warning, settings.LinkWarning, settings.SenderWarning, settings.NameWarning, settings.Approvals.Warning,
             .. root.UnitWarnings, AdminSection.WarningOf(settings.Approvals.Admin), .. WorkloadWarnings.Of(auth),
         ];

@@ -37,7 +37,7 @@ public static class LoggingSetup
         .MinimumLevel.Override("Microsoft.AspNetCore.DataProtection.KeyManagement", LogEventLevel.Error)
         // Hides the warning about forms without our cookie, because any stranger can send one. The refusal is in the request log.
         .MinimumLevel.Override("Microsoft.AspNetCore.Antiforgery", LogEventLevel.Error)
-        .ReadFrom.Configuration(RenamedLoggers.ApplyTo(configuration), FrameworkSettings.LogReader)
+        .ReadFrom.Configuration(configuration, FrameworkSettings.LogReader)
         // The last line of the process says why it did not start. The host's stack trace before that line would only hide it.
         .Filter.ByExcluding(entry => entry.Exception is StartRefusedException || IsFailedStart(entry))
         // The library logs the call of an unknown tool as an error of the service.

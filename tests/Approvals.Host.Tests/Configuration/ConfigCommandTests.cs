@@ -48,7 +48,7 @@ public sealed class ConfigCommandTests
     public async Task Values_that_have_no_effect_are_left_out()
     {
         var output = await RunAsync(
-            ("cors:origins", "https://a.example.com"), ("cors:origins:0", "https://b.example.com"), ("Database:Lanes", "3"));
+            ("cors:origins", "https://a.example.com"), ("cors:origins:0", "https://b.example.com"), ("database:writerconnections", "3"));
         output.ShouldContain("Cors:Origins:0 https://b.example.com [");
         output.ShouldNotContain("a.example.com");
         output.ShouldContain("Database:WriterConnections 3 [");

@@ -58,7 +58,6 @@ public sealed class MisspelledVariableTests
     [InlineData("AUTH_JWT_SIGNING_KEY=k", "Auth__Jwt__SigningKey_FILE=f")]
     [InlineData("AUTH_JWT_SIGNING_KEY_FILE=f", "Auth__Jwt__SigningKey=k")]
     [InlineData("APPROVALS_ADMIN_APPROVERS=user:ann", "Approvals__Admin__Approvers__0=user:ann")]
-    [InlineData("AUTH_MEMBERSHIP_TRUST=1h", "Channels__Slack__GroupsLast=1h")]
     [InlineData("CHANNELS_GROUPS_DEV_OPS_EMAILS=a@example.com", "Channels__Groups__dev-ops__Emails=a@example.com")]
     [InlineData("Channels__Webhook__Endpoints__my_previous__Secret=s")]
     public void Variables_of_other_programs_and_of_defined_settings_are_accepted(params string[] variables) =>

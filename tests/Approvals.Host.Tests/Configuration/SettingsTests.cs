@@ -24,20 +24,16 @@ public sealed class SettingsTests
         settings.OtherWarnings().ShouldBeEmpty();
     }
 
-    [Fact]
-    public void Settings_have_their_earlier_names_too()
-    {
-        var settings = Settings.Read(("Database:Lanes", "3"), ("Channels:Slack:GroupsLast", "2h"));
-        settings.Database.WriterConnections.ShouldBe(3);
-        settings.Auth.MembershipTrust.ShouldBe(TimeSpan.FromHours(2));
-        settings.OtherWarnings().ShouldHaveSingleItem().ShouldBe("Channels:Slack:GroupsLast is deprecated. Use Auth:MembershipTrust instead. Database:Lanes is deprecated. Use Database:WriterConnections instead.");
-        Settings.Read(("DATABASE:LANES", "3"), ("Channels:Slack:groupsLast", "2h")).Database.WriterConnections.ShouldBe(3, "the case of a name means nothing");
-        Settings.Read(("Database:Lanes", "3"), ("Database:WriterConnections", "5")).Database.WriterConnections.ShouldBe(5);
-    }
+    [Theory]
+    [InlineData("Database:Lanes")]
+    [InlineData("Channels:Slack:GroupsLast")]
+    public void Removed_setting_is_unknown(string name) =>
+        Should.Throw<ConfigurationException>(() => Settings.Read((name, "3")))
+            .Errors.ShouldHaveSingleItem().ShouldStartWith($"{name} is not a known setting.");
 
     [Fact]
     public void People_are_not_forgotten_while_their_groups_are_believed() =>
-        Settings.Read(("Channels:Slack:GroupsLast", "180d")).Channels.Retention.ShouldBe(TimeSpan.FromDays(180));
+        Settings.Read(("Auth:MembershipTrust", "180d")).Channels.Retention.ShouldBe(TimeSpan.FromDays(180));
 
     [Fact]
     public void Jwt_authority_without_an_audience_is_an_error_and_in_Development_a_warning()
