@@ -15,7 +15,7 @@ using Microsoft.Extensions.Options;
 
 namespace Approvals.Host.Tests.Browser;
 
-/// <summary>Sessions in the database: on every node, after a restart, of the release before, and for the people whose sessions they are.</summary>
+/// <summary>Sessions in the database: on every node, after a restart, and for the people whose sessions they are.</summary>
 [Trait("Tier", "Exhaustive")]
 public sealed class SessionStoreTests
 {
@@ -41,27 +41,6 @@ public sealed class SessionStoreTests
     }
 
     [Fact]
-    public async Task Session_of_the_release_before_goes_on_and_can_be_ended()
-    {
-        await using var site = BrowserTestHost.Start();
-        using var ann = site.Visitor();
-        // That release wrote the person into the cookie.
-        var options = site.Services.GetRequiredService<IOptionsMonitor<CookieAuthenticationOptions>>().Get(Session.Scheme);
-        var properties = new AuthenticationProperties { IssuedUtc = TimeProvider.System.GetUtcNow(), ExpiresUtc = TimeProvider.System.GetUtcNow().AddHours(1) };
-        Session.SetNewId(properties, TimeProvider.System.GetUtcNow());
-        var person = new ClaimsPrincipal(new ClaimsIdentity([new Claim("sub", "user:ann"), new Claim("role", "Approver"), new Claim("iat", "1")], Session.Scheme));
-        ann.Cookies.Add(site.Url, new Cookie("approvals", options.TicketDataFormat.Protect(new AuthenticationTicket(person, properties, Session.Scheme))));
-
-        (await ann.GetAsync("/settings")).Text.ShouldContain("ann");
-        (await ann.GetAsync("/api/approvals/pending")).Status.ShouldBe(200);
-        var copy = ann.Cookies.GetCookies(site.Url)["approvals"]!.Value;
-        (await ann.PostFormAsync("/sign-out", [await ann.FormTokenAsync("/settings")], ("Sec-Fetch-Site", "same-origin"))).Status.ShouldBe(303);
-        using var thief = site.Visitor();
-        thief.Cookies.Add(site.Url, new Cookie("approvals", copy));
-        (await thief.GetAsync("/api/approvals/pending")).Status.ShouldBe(401);
-    }
-
-    [Fact]
     public async Task Renewal_under_way_does_not_store_a_session_again_after_its_person_was_signed_out()
     {
         await using var site = BrowserTestHost.Start();
@@ -75,21 +54,6 @@ public sealed class SessionStoreTests
         await tickets.RenewAsync(key, ticket, request, default);
 
         (await site.Services.GetRequiredService<ISessionStore>().FindAsync(Guid.Parse(key), default)).ShouldBeNull();
-    }
-
-    [Fact]
-    public async Task Renewal_stores_a_session_of_the_release_before()
-    {
-        await using var site = BrowserTestHost.Start();
-        var options = site.Services.GetRequiredService<IOptionsMonitor<CookieAuthenticationOptions>>().Get(Session.Scheme);
-        var properties = new AuthenticationProperties { ExpiresUtc = TimeProvider.System.GetUtcNow().AddHours(1) };
-        Session.SetNewId(properties, TimeProvider.System.GetUtcNow());
-        var session = Session.IdOf(properties)!.Value;
-        var ticket = new AuthenticationTicket(new ClaimsPrincipal(new ClaimsIdentity([new Claim("sub", "user:ann")], Session.Scheme)), properties, Session.Scheme);
-
-        await site.Services.GetRequiredService<SessionTickets>().RenewAsync(session.ToString(), ticket, RequestWith(site, options.TicketDataFormat.Protect(ticket)), default);
-
-        (await site.Services.GetRequiredService<ISessionStore>().FindAsync(session, default)).ShouldNotBeNull();
     }
 
     [Fact]

@@ -26,8 +26,7 @@ public sealed class KnownBrowsers(IDataProtectionProvider protection)
     {
         if (Read(context) is [var id, .. var users] && users.Contains(SignOuts.DigestOf(name), StringComparer.Ordinal))
             return Guid.Parse(id);
-        // A session that version 0.2.0 started has no device cookie.
-        return context.GetIdentity() is { PasswordId: not null } session && session.Self == name ? session.SessionId : null;
+        return null;
     }
 
     public void Remember(HttpContext context, Principal name)

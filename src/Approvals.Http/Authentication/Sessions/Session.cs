@@ -101,7 +101,7 @@ public static class Session
         };
     }
 
-    /// <summary>Returns the id of the session; null for a cookie of a version that gave sessions no ids.</summary>
+    /// <summary>Returns the id of the session; null if the properties have none.</summary>
     public static Guid? IdOf(AuthenticationProperties? properties) => Guid.TryParse(properties?.GetString(Id), out var id) ? id : null;
 
     private static Guid? KeyOf(ClaimsPrincipal? cookie) => Guid.TryParse(cookie?.FindFirstValue(SessionTickets.KeyClaim), out var id) ? id : null;

@@ -19,8 +19,7 @@ public static class SessionServices
         services.AddCors();
         services.AddAuthentication().AddCookie(Session.Scheme, cookie => Configure(cookie, publicUrl)).AddOidc(oidc, publicUrl);
         services.AddSingleton<SessionTickets>().AddOptions<CookieAuthenticationOptions>(Session.Scheme)
-            .Configure<SessionTickets>((cookie, tickets) => cookie.SessionStore = tickets)
-            .PostConfigure(cookie => cookie.TicketDataFormat = new EarlierCookies(cookie.TicketDataFormat));
+            .Configure<SessionTickets>((cookie, tickets) => cookie.SessionStore = tickets);
         services.AddSingleton<PersonalTokens>().AddSingleton<DeviceFlow>();
         services.AddAuthentication().AddScheme<AuthenticationSchemeOptions, PersonalTokenHandler>(PersonalTokenHandler.SchemeName, null);
         services.AddAntiforgery(forgery => Configure(forgery, publicUrl));

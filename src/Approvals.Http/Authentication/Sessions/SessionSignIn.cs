@@ -27,7 +27,7 @@ internal static class SessionSignIn
     public static void WriteReuse(AuthenticationProperties properties, bool isReused) =>
         properties.SetString(ReusedKey, isReused ? "true" : null);
 
-    /// <summary>Adds the sign-in that the properties hold. Sessions of version 0.4.0 and earlier hold none.</summary>
+    /// <summary>Adds the sign-in that the properties hold, if any.</summary>
     public static Identity Read(Identity identity, AuthenticationProperties? properties)
     {
         if (properties?.GetString(TimeKey) is not { } milliseconds)

@@ -9,7 +9,6 @@ using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.Extensions.Caching.Memory;
-using Microsoft.Extensions.Options;
 
 namespace Approvals.Http.Authentication.Sessions;
 
@@ -34,28 +33,19 @@ public sealed class SessionTickets(
     public async Task<string> StoreAsync(AuthenticationTicket ticket)
     {
         var session = Session.IdOf(ticket.Properties) ?? throw new InvalidOperationException("The session has no ID.");
-        await PutAsync(session, ticket);
+        var person = ticket.Principal.FindFirst(SessionClaims.Self)!.Value;
+        var expires = ticket.Properties.ExpiresUtc!.Value;
+        await store.PutAsync(session, DigestOf(person), format.Protect(ticket), expires, CancellationToken.None);
+        await cache.CommittedAsync();
         return session.ToString();
     }
 
     /// <summary>The framework calls the method with the request instead.</summary>
     public Task RenewAsync(string key, AuthenticationTicket ticket) => throw new NotSupportedException();
 
-    /// <summary>
-    /// Because the person may have been signed out or erased while the provider was asked, we do not store a session again that was removed. Only one of the
-    /// release before, which has no row yet, is added.
-    /// </summary>
-    public async Task RenewAsync(string key, AuthenticationTicket ticket, HttpContext httpContext, CancellationToken cancellationToken)
-    {
-        var session = Guid.Parse(key);
-        if (CookieOfEarlierVersion(httpContext) is not null)
-        {
-            await PutAsync(session, ticket);
-            return;
-        }
-
-        await ReplaceAsync(session, ticket);
-    }
+    /// <summary>Never stores a removed session again, because the person may have been signed out or erased during the renewal.</summary>
+    public Task RenewAsync(string key, AuthenticationTicket ticket, HttpContext httpContext, CancellationToken cancellationToken) =>
+        ReplaceAsync(Guid.Parse(key), ticket);
 
     /// <summary>Replaces the ticket of a session, unless the session was removed.</summary>
     public async Task ReplaceAsync(Guid session, AuthenticationTicket ticket)
@@ -75,7 +65,7 @@ public sealed class SessionTickets(
             return null;
         try
         {
-            return await UseAsync(session, httpContext, CookieOfEarlierVersion);
+            return await UseAsync(session, httpContext);
         }
         catch (JournalException failure)
         {
@@ -85,17 +75,15 @@ public sealed class SessionTickets(
     }
 
     /// <summary>Returns a copy of a session's ticket for a request, and records the activity.</summary>
-    /// <param name="whenMissing">Finds the ticket of a session that is not stored.</param>
     /// <returns>Null if the session has ended or was idle for too long.</returns>
-    public async Task<AuthenticationTicket?> UseAsync(
-        Guid session, HttpContext context, Func<HttpContext, AuthenticationTicket?>? whenMissing = null)
+    public async Task<AuthenticationTicket?> UseAsync(Guid session, HttpContext context)
     {
         var found = Open(session, await sessions.GetAsync(session));
         // The session may have been used on another node, so only the database can say that it has timed out.
         if (found is not null && HasTimedOut(found))
             found = Open(session, await sessions.ReadAsync(session));
         if (found is null)
-            return whenMissing?.Invoke(context);
+            return null;
         if (HasTimedOut(found))
         {
             await sessions.EndAsync(session);
@@ -130,22 +118,6 @@ public sealed class SessionTickets(
     private static string DigestOf(string person) => TokenDigest.Of(person).ToHex();
 
     private static object KeyOf(Guid session) => (nameof(SessionTickets), session);
-
-    /// <summary>The cookie of the release before has all that is known of the person. It counts until it expires.</summary>
-    private static AuthenticationTicket? CookieOfEarlierVersion(HttpContext context)
-    {
-        var options = context.RequestServices.GetRequiredService<IOptionsMonitor<CookieAuthenticationOptions>>().Get(Session.Scheme);
-        var ticket = options.TicketDataFormat.Unprotect(options.CookieManager.GetRequestCookie(context, options.Cookie.Name!));
-        return Session.IdOf(ticket?.Properties) is null ? null : ticket;
-    }
-
-    private async Task PutAsync(Guid session, AuthenticationTicket ticket)
-    {
-        var person = ticket.Principal.FindFirst(SessionClaims.Self)!.Value;
-        // Not cancelled with the request, because a refresh token that is used up must be replaced.
-        await store.PutAsync(session, DigestOf(person), format.Protect(ticket), ticket.Properties.ExpiresUtc!.Value, CancellationToken.None);
-        await cache.CommittedAsync();
-    }
 
     /// <summary>Decrypts the stored ticket, or reuses the result of the last call if the ticket is unchanged.</summary>
     private OpenedSession? Open(Guid session, SessionState state)
