@@ -26,14 +26,14 @@ internal static class LoginsField
     }
 
     /// <summary>Applies only what the operator added and removed, so that an old page cannot undo another person's change.</summary>
-    /// <param name="shown">The text that the page started with, or null to replace all logins.</param>
+    /// <param name="shown">The text that the page started with.</param>
     /// <param name="typed">Null if the form has no such field.</param>
     /// <returns>Null if the logins stay as they are.</returns>
-    public static IReadOnlyList<Principal>? Apply(IReadOnlyList<Principal> current, string? shown, string? typed)
+    public static IReadOnlyList<Principal>? Apply(IReadOnlyList<Principal> current, string shown, string? typed)
     {
         if (typed is null)
             return null;
-        var before = shown is null ? current : Parse(shown);
+        var before = Parse(shown);
         var after = Parse(typed);
         var merged = current.Except(before.Except(after)).Union(after.Except(before)).ToList();
         return merged.ToHashSet().SetEquals(current) ? null : merged;

@@ -27,7 +27,6 @@ internal static class PersonPages
     {
         var operators = pages.For(Roles.Operator, "operator");
         operators.MapGet("/people/edit", Show);
-        operators.MapGet("/people/logins", (HttpRequest request) => RedirectTo(request.HttpContext, "/people/edit" + request.QueryString));
         var forms = operators.MapForms();
         forms.MapPost("/people/edit", SaveAccount).WithListFields(field => field == "roles").AddEndpointFilter(AccountPages.GuardAsync);
         forms.MapPost("/people/logins", SaveLogins);
@@ -139,8 +138,7 @@ internal static class PersonPages
     {
         if (typed.Errors.Count == 0 && origin.Version != stored.Origin.Version)
             return stored with { Origin = stored.Origin with { ReturnPath = origin.ReturnPath } };
-        // A form of version 0.6.0 or earlier has no logins, and an empty field would remove them.
-        return stored with { Form = typed with { Logins = typed.Logins ?? stored.Form.Logins }, Origin = origin };
+        return stored with { Form = typed, Origin = origin };
     }
 
     private static IResult RedirectTo(HttpContext context, string path) => Results.Redirect(context.Links().To(path));

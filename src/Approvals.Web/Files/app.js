@@ -57,10 +57,6 @@ document.addEventListener("keydown", (event) => {
   }
 });
 
-// The server cannot redirect a link to a moved section of the manual, because it never sees the fragment.
-const section = document.getElementById(location.hash.slice(1));
-if (section?.matches(".guide-moved")) location.replace(section.href);
-
 // A dialog that the server has opened becomes modal, so that it keeps the focus.
 for (const dialog of document.querySelectorAll("dialog[open]")) {
   dialog.close();

@@ -11,37 +11,6 @@ internal sealed class GuideAddresses(Links links)
     private static readonly Dictionary<string, string> Names =
         GuideFiles.Documents.Concat(GuideFiles.Examples).ToDictionary(path => path, NameOf, StringComparer.Ordinal);
 
-    /// <summary>The pages that took over the content of removed pages, so that bookmarks and links from earlier releases keep working.</summary>
-    public static IReadOnlyDictionary<string, string> Moved { get; } = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase)
-    {
-        ["add-a-channel"] = "first-change",
-        ["browsers"] = "admin-guide",
-        ["clustering"] = "cluster",
-        ["embedding"] = "samples-embed",
-        ["faq"] = "troubleshooting",
-        ["glossary"] = "concepts",
-        ["identity"] = "permissions",
-        ["keys-and-receipts"] = "api-keys",
-        ["kubernetes"] = "install",
-        ["limits"] = "api",
-        ["local-accounts"] = "sign-in",
-        ["messages"] = "slack",
-        ["migrations"] = "compatibility",
-        ["notifications"] = "delivery",
-        ["pages"] = "user-guide",
-        ["receipts"] = "redeem",
-        ["reliability"] = "guarantees",
-        ["results"] = "starting",
-        ["reverse-proxy"] = "admin-guide",
-        ["revoking"] = "starting",
-        ["scim"] = "groups",
-        ["systemd"] = "install",
-        ["teams-and-discord"] = "slack",
-        ["templates"] = "delivery",
-        ["text-and-names"] = "permissions",
-        ["unusual"] = "architecture",
-    };
-
     /// <summary>
     /// The last part of the address of a page: <c>api</c> for <c>docs/reference/api.md</c>, <c>samples-shell</c> for
     /// <c>samples/shell/README.md</c>. An example file keeps its extension: <c>samples-shell-approved.sh</c>.

@@ -1,4 +1,3 @@
-using Approvals.Http.Addresses;
 using Approvals.Http.Errors;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
@@ -28,8 +27,6 @@ internal static class GuidePages
         if (library.FindExample(name) is { } example)
             return ShowExample(example, library, context);
         var page = library.Find(name);
-        if (page is null && GuideAddresses.Moved.TryGetValue(name, out var successor))
-            return Results.Redirect(context.Links().To($"{GuideAddresses.Root}/{successor}"), permanent: true);
         return Page.Of<DocumentPage>(new DocumentModel(library.Groups, page), page is null ? StatusCodes.Status404NotFound : StatusCodes.Status200OK);
     }
 

@@ -32,8 +32,6 @@ internal static class ChecklistPages
         operators.MapGet(Address, Show);
         var forms = operators.MapForms().MapGroup(Address);
         forms.MapPost("/test-message", SendTestMessage);
-        // The checklist of versions 0.2.0 to 0.5.0 posts to this route.
-        forms.MapPost("/policy", () => new SeeOther(DeployTemplate));
         forms.MapPost("/dismiss", Dismiss);
     }
 

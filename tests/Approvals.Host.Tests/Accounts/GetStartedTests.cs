@@ -40,10 +40,8 @@ public sealed class GetStartedTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Checklist_and_its_released_route_open_the_template_and_create_nothing()
+    public async Task Checklist_links_to_the_template_and_creates_nothing()
     {
-        (await SubmitAsync(ann, "/setup/policy")).Header("Location").ShouldBe(Template);
-
         var checklist = (await ann.GetAsync("/")).Text;
         checklist.ShouldContain($"href=\"{Template}\"");
         checklist.ShouldNotContain(KeyForm);

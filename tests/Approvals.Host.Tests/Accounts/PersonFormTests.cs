@@ -116,19 +116,6 @@ public sealed class PersonFormTests(PickerSite team) : IClassFixture<PickerSite>
         ShouldHave(await FollowAsync(Olga, saved), "logins", "eve-3, eve-4");
     }
 
-    [Fact]
-    public async Task Released_form_keeps_the_logins_and_the_logins_page_redirects()
-    {
-        await team.Site.InviteAsync("fay@example.com");
-        await SetLoginsAsync("fay", "fay-acme");
-
-        var saved = await SubmitAsync(Olga, Edit, ("name", "fay@example.com"), ("version", "1"), ("roles", "auditor"));
-        var old = await Olga.GetAsync("/people/logins?name=fay@example.com");
-
-        ShouldHave(await FollowAsync(Olga, saved), "logins", "fay-acme");
-        old.Header("Location").ShouldBe("/people/edit?name=fay@example.com");
-    }
-
     private static void ShouldHave(BrowserResponse page, string field, string value) =>
         page.Text.ShouldContain($"name=\"{field}\" value=\"{value}\"");
 

@@ -26,7 +26,6 @@ internal sealed partial class OperatorActions(LocalSite site, BrowserClient brow
         ["POST /approvals/{id}/allow"] = "It is an approver's vote. The example request offers no allowance, so everyone is refused.",
         ["POST /people/export"] = "It only redirects to a download.",
         ["POST /setup/dismiss"] = "It only hides the checklist.",
-        ["POST /setup/policy"] = "It only redirects to the policy editor.",
         ["POST /setup/test-message"] = "It creates an ordinary request.",
     };
 

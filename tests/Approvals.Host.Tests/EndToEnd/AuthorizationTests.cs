@@ -179,7 +179,6 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
         ["POST /people/reset"] = "name=unknown",
         ["POST /people/deactivate"] = "name=unknown",
         ["POST /setup/test-message"] = "",
-        ["POST /setup/policy"] = "",
         ["POST /setup/dismiss"] = "",
         ["POST /settings/password"] = "current=a&password=b",
         ["POST /settings/passkeys"] = "name=Laptop",

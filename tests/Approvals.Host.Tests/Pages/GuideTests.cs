@@ -66,6 +66,25 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
+    [Trait("Tier", "Lint")]
+    public async Task Links_that_the_server_and_the_clients_print_lead_to_pages_and_headings_that_exist()
+    {
+        using var visitor = shared.Site.Visitor();
+        var sources = await Tool.RunAsync("git", Repository.PathOf(""), "grep", "-Ih", Root, "--", "src", "clients", "samples", "deploy");
+        var apiDescription = (await visitor.GetAsync("/openapi/v1.json")).Text;
+
+        foreach (var text in new[] { sources, apiDescription })
+        {
+            var links = PrintedLink().Matches(text).DistinctBy(link => link.Value, StringComparer.Ordinal).ToList();
+            links.Count.ShouldBeGreaterThan(10);
+            links.Where(link => !Exists(link.Groups["page"].Value, link.Groups["anchor"].Value)).ShouldBeEmpty();
+        }
+
+        static bool Exists(string name, string anchor) =>
+            Library.Find(name) is { } page && (anchor.Length == 0 || page.Html.Contains($" id=\"{anchor}\"", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void Headings_have_the_anchors_that_GitHub_gives_them()
     {
         var page = Library.Find("command-line")!;
@@ -126,42 +145,6 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
         page.Status.ShouldBe(404);
         page.Text.ShouldContain("Page not found");
         page.Text.ShouldContain($"href=\"{Root}/user-guide\"");
-    }
-
-    [Theory]
-    [InlineData("add-a-channel", "first-change")]
-    [InlineData("browsers", "admin-guide")]
-    [InlineData("clustering", "cluster")]
-    [InlineData("embedding", "samples-embed")]
-    [InlineData("faq", "troubleshooting")]
-    [InlineData("glossary", "concepts")]
-    [InlineData("identity", "permissions")]
-    [InlineData("keys-and-receipts", "api-keys")]
-    [InlineData("kubernetes", "install")]
-    [InlineData("limits", "api")]
-    [InlineData("local-accounts", "sign-in")]
-    [InlineData("messages", "slack")]
-    [InlineData("migrations", "compatibility")]
-    [InlineData("notifications", "delivery")]
-    [InlineData("pages", "user-guide")]
-    [InlineData("receipts", "redeem")]
-    [InlineData("reliability", "guarantees")]
-    [InlineData("results", "starting")]
-    [InlineData("reverse-proxy", "admin-guide")]
-    [InlineData("revoking", "starting")]
-    [InlineData("scim", "groups")]
-    [InlineData("systemd", "install")]
-    [InlineData("teams-and-discord", "slack")]
-    [InlineData("templates", "delivery")]
-    [InlineData("text-and-names", "permissions")]
-    [InlineData("unusual", "architecture")]
-    public async Task Removed_page_redirects_permanently_to_its_successor(string removed, string successor)
-    {
-        using var client = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false }) { BaseAddress = shared.Site.Url };
-        using var response = await client.GetAsync($"{Root}/{removed}");
-        response.StatusCode.ShouldBe(HttpStatusCode.MovedPermanently);
-        response.Headers.Location!.OriginalString.ShouldBe($"{Root}/{successor}");
-        Library.Find(successor).ShouldNotBeNull();
     }
 
     [Fact]
@@ -226,4 +209,7 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
 
     [GeneratedRegex("<picture><source media=\"\\(prefers-color-scheme: dark\\)\" srcset=\"(?<dark>[^\"]+-dark\\.[^\"]+)\"><img src=\"(?<light>[^\"]+-light\\.[^\"]+)\"", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Picture();
+
+    [GeneratedRegex(Root + "/(?<page>[a-z0-9-]+)(#(?<anchor>[a-z0-9-]+))?", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex PrintedLink();
 }
