@@ -55,13 +55,11 @@ public sealed class EveryonePolicyTests(RealService service) : IClassFixture<Rea
 
     [Theory]
     [InlineData("request --file -", """{"title":"Taxi",TERMS,"execution":{"commands":[{"jobId":"deploy"}]}}""")]
-    [InlineData("request --file -", """{"title":"Taxi",TERMS,"description":"This approval runs:"}""")]
-    [InlineData("request --file -", """{"title":"Taxi",TERMS,"description":"**1 of the commands are too long to show** (4f)."}""")]
     [InlineData("workflow run -", """
         {"id":"w","jobs":[{"id":"gate","type":"approval","config":{"title":"Taxi",TERMS}},
           {"id":"deploy","type":"sh","dependencies":["gate"],"config":{"run":"echo LONG"}}]}
         """)]
-    public async Task Workflow_of_any_version_and_length_is_refused_as_a_small_expense(string command, string input)
+    public async Task Workflow_of_any_length_is_refused_as_a_small_expense(string command, string input)
     {
         await ApplyAsync("""{"name":"deploy","requesters":["group:sre"]}""");
         await ApplyAsync("""{"name":"petty-cash","everyone":true,"autoApprove":{"path":"/amount","op":"le","value":50}}""");

@@ -163,7 +163,7 @@ internal sealed class DeliverySender : ReceiveActor
             }
         });
         span?.SetTag("delivery.result", result.GetType().Name);
-        // Without a reference the message is never updated. A node of version 0.2.0 would fill it with the request's content.
+        // Without a reference the message is never updated, so it never gets the request's content.
         if (isLinkOnly && result is SendResult.Delivered delivered)
             result = delivered with { Reference = null };
         return new Attempt(result, at, services.Time.GetElapsedTime(started), minimalReason ?? (isLinkOnly ? LinkOnlyReason : null));

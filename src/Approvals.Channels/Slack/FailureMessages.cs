@@ -7,7 +7,7 @@ namespace Approvals.Channels.Slack;
 
 /// <summary>
 /// Remembers the messages about failures in a delivery's reference, so that a later attempt can update them. They are stored as
-/// <c>CHANNEL/TS/failure</c>, which <see cref="SlackReference.ListOf"/> skips, also in version 0.6.0.
+/// <c>CHANNEL/TS/failure</c>, which <see cref="SlackReference.ListOf"/> skips.
 /// </summary>
 internal static class FailureMessages
 {

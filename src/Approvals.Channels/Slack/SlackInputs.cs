@@ -17,9 +17,6 @@ internal static class SlackInputs
     private const string Prefix = "input.";
     private const string Action = "value";
 
-    /// <summary>The states of a checkbox in <see cref="Typed"/>. They differ from the values of radio buttons, because a checkbox has a state even if nobody chose it.</summary>
-    private const string Ticked = "ticked", Unticked = "unticked";
-
     private const int MaxText = 3000;
     private const int MaxLabel = 1900;
 
@@ -66,11 +63,6 @@ internal static class SlackInputs
             dialog.Typed.GetValueOrDefault(BlockOf(numbers[input.Name])) is { } text ? TextOf(input, text) : null);
     }
 
-    /// <summary>
-    /// True if the dialog has a checkbox for a required boolean, so that the approver cannot choose No. A node of an older version opened such a dialog.
-    /// </summary>
-    public static bool IsOutdated(InputDefinition input, string? typed) => TypedInputs.NeedsYesOrNo(input) && typed is Ticked or Unticked;
-
     /// <summary>What a submitted dialog contains, by the id of the block.</summary>
     /// <param name="values">The member <c>view.state.values</c> of the payload.</param>
     public static IReadOnlyDictionary<string, string> Typed(JsonObject? values) => (values ?? [])
@@ -96,24 +88,15 @@ internal static class SlackInputs
     private static IEnumerable<string> Titled(string heading, IReadOnlyList<string> lines) =>
         lines.Count == 0 ? [] : lines.Select(line => SlackText.Of(line, MaxText)).Prepend(heading + ":");
 
-    private static string? TextOf(InputDefinition input, string typed) => input.Type switch
+    private static string? TextOf(InputDefinition input, string typed)
     {
-        InputType.Boolean => BooleanOf(input, typed),
-        InputType.Choice => int.TryParse(typed, NumberStyles.None, CultureInfo.InvariantCulture, out var choice)
-            ? input.Choices!.ElementAtOrDefault(choice)
-            : null,
-        _ => typed,
-    };
+        if (input.Type != InputType.Choice)
+            return typed;
+        var isIndex = int.TryParse(typed, NumberStyles.None, CultureInfo.InvariantCulture, out var choice);
+        return isIndex ? input.Choices!.ElementAtOrDefault(choice) : null;
+    }
 
-    private static string? CheckboxIn(JsonObject? state) => state?["selected_options"] is JsonArray ticked ? (ticked.Count > 0 ? Ticked : Unticked) : null;
-
-    /// <summary>The checkbox of an outdated dialog answers a required boolean only if the approver ticked it.</summary>
-    private static string? BooleanOf(InputDefinition input, string typed) => typed switch
-    {
-        Ticked => input is { Required: true, Default: "true" } ? null : "true",
-        Unticked => null,
-        _ => typed,
-    };
+    private static string? CheckboxIn(JsonObject? state) => state?["selected_options"] is JsonArray { Count: > 0 } ? "true" : null;
 
     private static JsonObject Answered(InputDefinition input, string? typed)
     {

@@ -49,7 +49,7 @@ public abstract record SlackInteraction(string PayloadId, string User, Verdict V
                 {
                     var block = SlackInputs.BlockOf(number);
                     if (wrong.TryGetValue("inputs." + input.Name, out var messages))
-                        errors[block] = SlackInputs.IsOutdated(input, Typed.GetValueOrDefault(block)) ? "Close this dialog and click Approve again to choose Yes or No." : messages[0];
+                        errors[block] = messages[0];
                 }
             }
 

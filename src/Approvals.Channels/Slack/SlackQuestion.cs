@@ -27,8 +27,7 @@ public sealed record SlackQuestion(Guid Approval, int Revision, SlackReference M
     public string ToMetadata()
     {
         var text = string.Create(CultureInfo.InvariantCulture, $"{Approval}.{Revision}/{Message}\n{FixedInputs}\n{SeenNotices}");
-        // Because of the space, a node of version 0.4.0 reads the URL as one more key, which it ignores.
-        var withUrl = $"{text} \n{ResponseUrl?.AbsoluteUri}";
+        var withUrl = $"{text}\n{ResponseUrl?.AbsoluteUri}";
         return ResponseUrl is null || withUrl.Length > MaxMetadata ? text.TrimEnd('\n') : withUrl;
     }
 
@@ -42,7 +41,7 @@ public sealed record SlackQuestion(Guid Approval, int Revision, SlackReference M
             ? new(approval, number, at)
             {
                 FixedInputs = lines is [_, { Length: > 0 } inputs, ..] ? inputs : null,
-                SeenNotices = lines.ElementAtOrDefault(2)?.TrimEnd() ?? "",
+                SeenNotices = lines.ElementAtOrDefault(2) ?? "",
                 ResponseUrl = ParseUrl(lines.ElementAtOrDefault(3)),
             }
             : null;

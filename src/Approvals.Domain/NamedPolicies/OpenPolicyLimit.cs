@@ -9,9 +9,6 @@ internal static class OpenPolicyLimit
     public const string Explanation = "Another policy lists you as a requester, so an open policy accepts your commands and tool calls "
         + "only if it has no form and always needs another person's vote.";
 
-    /// <summary>The clients of 0.4.0 and 0.5.0 send a workflow's commands only in the description, with one of these texts.</summary>
-    private static readonly string[] ReleasedHeadings = ["This approval runs:", " of the commands are too long to show**"];
-
     /// <summary>The context members in which the CLI, hooks, the MCP proxy and the client libraries send what they will run.</summary>
     private static readonly string[] Actions = ["command", "toolCall", "toolCalls", "callWithAnswers"];
 
@@ -24,8 +21,6 @@ internal static class OpenPolicyLimit
         if (needsReview && policy.Document.Form is null or [])
             return true;
         if (request.Execution is not null)
-            return false;
-        if (Array.Exists(ReleasedHeadings, heading => request.Description?.Contains(heading, StringComparison.Ordinal) == true))
             return false;
         var context = request.Context.Parse();
         return !Array.Exists(Actions, name => context.Member(name).IsContainer());

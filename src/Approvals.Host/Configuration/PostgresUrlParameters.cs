@@ -68,7 +68,7 @@ internal sealed class PostgresUrlParameters
             ?? throw Refuse(name, $"must be one of: {string.Join(", ", choices)}");
     }
 
-    /// <summary>Applies the parameters that only the driver knows, which version 0.4.0 passed on to it.</summary>
+    /// <summary>Applies the parameters that only the driver knows.</summary>
     public void ApplyDriverKeywords(NpgsqlConnectionStringBuilder settings)
     {
         foreach (var (name, value) in values.Where(parameter => !IsSupported(parameter.Key)))

@@ -12,15 +12,14 @@ internal static class LocalAccountRows
         DbConnection connection, Guid person, AccountChangeType type, Principal? by, Roles? roles, IEnumerable<Principal>? groups, CancellationToken cancellationToken) =>
         connection.ExecuteAsync(
             """
-            INSERT INTO account_changes (person_id, number, type, exact_type, at, changed_by, roles, groups)
-            SELECT @person, coalesce(max(number), 0) + 1, @type, nullif(@exact, @type), clock_timestamp(), @by, @roles, @groups
+            INSERT INTO account_changes (person_id, number, type, at, changed_by, roles, groups)
+            SELECT @person, coalesce(max(number), 0) + 1, @type, clock_timestamp(), @by, @roles, @groups
             FROM account_changes WHERE person_id = @person
             """,
             new
             {
                 person,
-                type = EnumNames.Of(ForOlderVersions(type)),
-                exact = EnumNames.Of(type),
+                type = EnumNames.Of(type),
                 by = by?.Text,
                 roles = (int?)roles,
                 groups = TextsOf(groups),
@@ -58,15 +57,4 @@ internal static class LocalAccountRows
     public static Principal[]? GroupsOf(DbDataReader row, int column) => row.IsDBNull(column) ? null : [.. row.Texts(column).Select(Principal.Parse)];
 
     public static Roles? RolesOf(DbDataReader row, int column) => row.IsDBNull(column) ? null : (Roles)row.GetInt32(column);
-
-    /// <summary>Version 0.2.0 fails on a history with a type that it does not know.</summary>
-    private static AccountChangeType ForOlderVersions(AccountChangeType type) => type switch
-    {
-        AccountChangeType.InvitedByEmail => AccountChangeType.Invited,
-        AccountChangeType.ResetRequestedByEmail => AccountChangeType.ResetRequested,
-        AccountChangeType.Recovered => AccountChangeType.Reset,
-        AccountChangeType.EmailFailed or AccountChangeType.Unlocked => AccountChangeType.Edited,
-        AccountChangeType.PasskeyAdded or AccountChangeType.PasskeyRenamed or AccountChangeType.PasskeyRemoved => AccountChangeType.Edited,
-        _ => type,
-    };
 }

@@ -101,7 +101,7 @@ internal sealed class PersonStore(SqlDatabase database) : IPersonStore
                 return null;
             }
 
-            // The row of the person stays, with an id that says nothing, so that version 0.1.0 nodes learn of the change.
+            // The person's row keeps only its ID, because other tables can still refer to it.
             await connection.ExecuteAsync(
                 """
                 DELETE FROM person_names WHERE person_id = @id;

@@ -16,8 +16,6 @@ internal static class EditorPages
     /// <summary>Not below /policies, where every path is a policy's name.</summary>
     public const string NewAddress = "/new-policy";
 
-    private const string Outdated = "The server was upgraded while you were editing. Select Edit as form, and enter your changes again.";
-
     public static void MapPolicyEditor(this RouteGroupBuilder pages)
     {
         var operators = pages.For(Roles.Operator, "operator");
@@ -52,9 +50,6 @@ internal static class EditorPages
         var aborted = context.RequestAborted;
         var action = form["action"].ToString();
         var model = Read(context, form);
-        // The form of version 0.4.0 posts only the first rule of each stage, so reading it would drop the other rules.
-        if (model.Fields is not null && !form.ContainsKey("audience"))
-            return await view.RejectAsync(context, model with { Fields = null }, [Outdated]);
         model = model with
         {
             Current = model.Version == 0 ? null : await policies.FindAsync(model.Name, null, caller, aborted),

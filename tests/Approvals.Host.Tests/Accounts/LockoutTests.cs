@@ -39,7 +39,6 @@ public sealed class LockoutTests
         (await FollowAsync(ann, await SubmitAsync(ann, "/people/unlock", ("name", Bob)))).Text.ShouldContain("Unlocked");
         (await SignInAsync(phone, Bob, Password)).Status.ShouldBe(303);
         (await laptop.GetAsync("/api/me")).Status.ShouldBe(200, "unlocking ends no session");
-        (await site.SqlAsync("SELECT type FROM account_changes WHERE exact_type = 'unlocked'")).ShouldBe("edited", "for version 0.2.0");
     }
 
     [MatrixTheory(CiCases = 1)]

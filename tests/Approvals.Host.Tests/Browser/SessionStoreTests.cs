@@ -1,5 +1,4 @@
 using System.Net;
-using System.Security.Claims;
 using Approvals.Application.Callers;
 using Approvals.Application.Sessions;
 using Approvals.Domain.Principals;
@@ -7,11 +6,8 @@ using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Support;
 using Approvals.Http.Authentication.Sessions;
 using Approvals.Testing;
-using Microsoft.AspNetCore.Authentication;
-using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Options;
 
 namespace Approvals.Host.Tests.Browser;
 

@@ -2,6 +2,7 @@ using Approvals.Application.PersonalData;
 using Approvals.Common.Text;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Host.Configuration;
 using Approvals.Host.Tests.Support;
 using Microsoft.Extensions.Configuration;
 

@@ -717,25 +717,6 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
         (await approval.Decided(Ci)).Decision.GetProperty("inputs").GetProperty("backup").GetBoolean().ShouldBe(expected);
     }
 
-    /// <summary>A node of an older version shows a checkbox for a required boolean, which is ticked if the default is true.</summary>
-    [Theory]
-    [InlineData("false", false, false)]
-    [InlineData("true", true, false)]
-    [InlineData("false", true, true)]
-    public async Task Slack_dialog_with_a_checkbox_answers_a_required_boolean_only_if_the_approver_ticked_it(string initial, bool isTicked, bool isAccepted)
-    {
-        var (approval, view) = await OpenDialogWithRequiredBooleanAsync(initial);
-        var answer = await SubmitAsync(view, ann, "", ("input.0", new { type = "checkboxes", selected_options = isTicked ? new[] { new { value = "true" } } : [] }));
-        if (isAccepted)
-        {
-            (await approval.Decided(Ci)).Decision.GetProperty("inputs").GetProperty("backup").GetBoolean().ShouldBeTrue();
-            return;
-        }
-
-        answer.Text.ShouldContain("Close this dialog and click Approve again to choose Yes or No.");
-        await ShouldBeUndecidedAsync(approval);
-    }
-
     [Fact]
     public async Task Slack_approve_button_refers_to_the_page_if_a_default_is_too_long_for_Slack()
     {

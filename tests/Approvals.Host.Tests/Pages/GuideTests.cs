@@ -70,7 +70,7 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
     public async Task Links_that_the_server_and_the_clients_print_lead_to_pages_and_headings_that_exist()
     {
         using var visitor = shared.Site.Visitor();
-        var sources = await Tool.RunAsync("git", Repository.PathOf(""), "grep", "-Ih", Root, "--", "src", "clients", "samples", "deploy");
+        var sources = await Tool.RunAsync("git", "-C", Repository.PathOf(""), "grep", "-Ih", Root, "src", "clients", "samples", "deploy");
         var apiDescription = (await visitor.GetAsync("/openapi/v1.json")).Text;
 
         foreach (var text in new[] { sources, apiDescription })

@@ -101,29 +101,6 @@ public sealed class NewPolicyTests(SharedBrowserTestHost shared)
         (await root.SubmitAsync(json, Editor, ("action", "review"))).VisibleText().ShouldContain("A rule names no approvers");
     }
 
-    [Fact]
-    public async Task Form_from_an_older_server_is_not_saved()
-    {
-        using var root = await OperatorAsync();
-        (string, string)[] posted = [("name", "unsaved"), ("view", "form"), ("json", "{}"), ("approvers-0", "ann"), ("action", "save")];
-
-        var page = await root.PostFormAsync(Editor, [await root.FormTokenAsync(Editor), .. posted]);
-
-        page.Status.ShouldBe(422);
-        page.VisibleText().ShouldContain("The server was upgraded");
-    }
-
-    [Fact]
-    public async Task Form_lacks_the_field_that_an_older_server_needs_to_save_it()
-    {
-        using var root = await OperatorAsync();
-
-        var names = FormFields.AllOf((await root.GetAsync(Editor)).Text, Editor).Select(field => field.Name).ToList();
-
-        names.ShouldContain("document");
-        names.ShouldNotContain("json");
-    }
-
     private static string ValueOf(BrowserResponse page, string name) =>
         FormFields.AllOf(page.Text, Editor).Single(field => field.Name == name).Value;
 
