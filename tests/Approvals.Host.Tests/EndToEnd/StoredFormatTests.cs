@@ -20,7 +20,7 @@ namespace Approvals.Host.Tests.EndToEnd;
 /// <summary>
 /// Opens databases that released versions made, and asks everything again that those were asked. Answers may have new fields, and are the same otherwise.
 /// The databases and the answers are in <c>StoredFormats</c>; <c>record.py</c> there makes them with a real host. Format 1 had other migrations, 0001 to 0009.
-/// Format 2 has today's 0001 to 0014. Formats 3 to 8 (versions 0.1.0 to 0.6.0) end with 0028, 0035, 0043, 0047, 0052 and 0056.
+/// Format 2 has today's 0001 to 0014. Formats 3 to 9 (versions 0.1.0 to 0.7.0) end with 0028, 0035, 0043, 0047, 0052, 0056 and 0059.
 /// </summary>
 [Trait("Tier", "Exhaustive")]
 public sealed partial class StoredFormatTests : IDisposable
@@ -42,6 +42,8 @@ public sealed partial class StoredFormatTests : IDisposable
     }
 
     [MatrixTheory]
+    [InlineData(9, "sqlite")]
+    [InlineData(9, "postgres")]
     [InlineData(8, "sqlite")]
     [InlineData(8, "postgres")]
     [InlineData(7, "sqlite")]
@@ -122,6 +124,12 @@ public sealed partial class StoredFormatTests : IDisposable
 
         if (format >= 8)
             await ContinueStartsAsync(service, lines[0].GetProperty("starts"));
+
+        if (format >= 9)
+        {
+            await ContinueAttemptsAsync(service, lines[0].GetProperty("attempts"));
+            await ContinueFeedbackAsync(service, lines[0].GetProperty("feedback"));
+        }
 
         var overdue = new Approval(service, lines[0].GetProperty("overdue").GetString()!);
         (await overdue.Decided(Auditor)).Cause.ShouldBe("timeout");

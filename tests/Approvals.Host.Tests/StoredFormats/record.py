@@ -103,6 +103,7 @@ class Host:
         self.has_lookups = "put" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"].get("/api/policies", {})
         self.has_freezes = "/api/freezes" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"]
         self.has_starts = "/api/approvals/{id}/start" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"]
+        self.has_attempts = "/api/freeze-schedules" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"]
 
     def is_ready(self):
         if self.process.poll() is not None:
@@ -463,6 +464,92 @@ class Round:
         self.decided_later.append(id)
         return ids
 
+    def run_attempts(self):
+        """Records the sources, attempts and starts of version 0.7.0. Returns the IDs of the requests that the test continues."""
+        def approved(title, **more):
+            id = self.ask(title, requester=CI, **more)
+            act(BOB, id, "approve")
+            return id
+
+        def attempt(id, outcome, key=None, **body):
+            number = act(CI, id, "start", {"reportsResult": True, **body}, key=key or f"run-{id}")["attempts"]
+            if outcome:
+                result = {"outcome": outcome, "exitCode": int(outcome == "failed"), "message": f"Attempt {number} has {outcome}."}
+                self.host.must(CI, "POST", f"/api/approvals/{id}/result", result, None, {"Approval-Attempt": str(number)})
+
+        def ships(*numbers):
+            commits = [{"id": str(n) * 40, "subject": f"Change {n} — größer", "at": f"2026-01-0{n}T09:00:00Z"} for n in numbers]
+            source = {"repository": "https://github.com/example/shop", "ref": "main", "commits": commits}
+            return {"concurrency": f"checkout-{self.number}", "source": source}
+
+        act, ids = self.act, {}
+        attempt(approved("Shipped two commits", **ships(2, 1)), "succeeded")
+        ids["ships"] = self.ask("Ships two more commits", requester=CI, **ships(4, 3, 2, 1))
+        self.ask("Goes back to an earlier commit", requester=CI, **ships(1))
+        id = approved("Succeeded on the third attempt")
+        for outcome in ("failed", "failed", "succeeded"):
+            attempt(id, outcome)
+        ids["failed"] = approved("Failed twice")
+        for outcome in ("failed", "failed"):
+            attempt(ids["failed"], outcome)
+        ids["retrying"] = approved("Second attempt is running", concurrency=f"billing-{self.number}")
+        for outcome in ("failed", None):
+            attempt(ids["retrying"], outcome)
+        ids["unclaimed"] = approved("Started without a claim", concurrency=f"reports-{self.number}")
+        act(CI, ids["unclaimed"], "start", {"claim": False})
+        ids["replayed"] = approved("A replay took over", concurrency=f"imports-{self.number}")
+        attempt(ids["replayed"], None, key=f"first-replay-{self.number}", claim=False)
+        attempt(ids["replayed"], "succeeded", key=f"second-replay-{self.number}", claim=False)
+        ids["erased"] = approved("Erased after its attempts", **{**ships(5), "concurrency": f"erased-{self.number}"})
+        for outcome in ("failed", "succeeded"):
+            attempt(ids["erased"], outcome)
+        act(OLIVER, ids["erased"], "erase", {"reason": "Asked for"})
+        return ids
+
+    def run_feedback(self):
+        """Records the votes, comments and freeze schedules of version 0.7.0. Returns the IDs that the test continues."""
+        def refund(title, amount=500, **more):
+            return self.ask(title, context={"toolCall": {"name": "refund", "arguments": {"amount": amount, "rush": True}}}, **more)
+
+        def schedule(reason):
+            # The span is days away, so it holds nothing when a test starts its clock an hour after the recording.
+            day = time.strftime("%a", time.gmtime(time.time() + 3 * DAY / 1000)).lower()
+            weekly = [{"from": f"{day} 09:00", "until": f"{day} 17:00"}]
+            body = {"reason": reason, "timeZone": "Europe/Berlin", "weekly": weekly, "policies": [f"ordered-{self.number}"]}
+            return host.must(OLIVER, "POST", "/api/freeze-schedules", body)["id"]
+
+        host, act, ids = self.host, self.act, {}
+        two = {"approvers": ["user:bob@example.com", "user:carol@example.com"], "requireMinApprovers": 2}
+        changes = {"reason": "Too much.", "changesRequested": True}
+        act(BOB, refund("Changes were suggested"), "reject", {**changes, "suggestion": {"/toolCall/arguments/amount": 200}})
+        refund("Changes were suggested", amount=200)
+        act(BOB, self.ask("Changes were requested"), "reject", changes)
+        id = refund("Suggestion is erased")
+        act(BOB, id, "reject", {**changes, "suggestion": {"/toolCall/arguments/rush": False}})
+        act(OLIVER, id, "erase", {"reason": "Asked for"})
+
+        amount = [{"name": "amount", "type": "number", "default": "100"}]
+        ids["fixed"] = refund("Input is fixed to an argument", inputs=amount)
+        act(BOB, refund("Approved with a fixed input", inputs=amount), "approve")
+
+        replacement = {"from": "user:bob@example.com", "to": "user:dave"}
+        ids["replaced"] = self.ask("Approver was replaced", **two)
+        act(OLIVER, ids["replaced"], "replace", replacement)
+        id = self.ask("Replacement has approved")
+        act(OLIVER, id, "replace", replacement)
+        act(DAVE, id, "approve")
+
+        ids["commented"] = self.ask("A comment stops the timeout", timeoutMs=DAY, timeoutAction="approve")
+        act(BOB, ids["commented"], "comments", {"text": "Is the migration reversible?"})
+        ids["explained"] = self.ask("The requester's comment stops nothing", timeoutMs=DAY, timeoutAction="approve")
+        act(ANN, ids["explained"], "comments", {"text": "The migration is reversible."})
+        id = self.ask("Timed out after a comment", timeoutMs=5000, timeoutAction="approve", later=True)
+        act(BOB, id, "comments", {"text": "Wait for me."})
+
+        host.must(OLIVER, "DELETE", f"/api/freeze-schedules/{schedule('Removed schedule')}")
+        ids["schedule"] = schedule("Weekly maintenance")
+        return ids
+
 
 def in_days(days):
     return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() + days * DAY / 1000))
@@ -661,6 +748,8 @@ def record(host, rounds, out):
         read(ALICE, f"/api/audit/admin?limit=200&to={now}")
     if host.has_freezes:
         read(OLIVER, "/api/freezes")
+    if host.has_attempts:
+        read(OLIVER, "/api/freeze-schedules")
     if host.has_starts:
         for automatic in ("true", "false"):
             read(ALICE, f"/api/approvals/history?automatic={automatic}&to={now}&limit={limit}")
@@ -710,6 +799,9 @@ def main(dll, folder, provider, count):
             local["held"] = [one.run_holds(browser) for one in rounds][0]
         if host.has_starts:
             local["starts"] = [one.run_starts() for one in rounds][0]
+        if host.has_attempts:
+            local["attempts"] = [one.run_attempts() for one in rounds][0]
+            local["feedback"] = [one.run_feedback() for one in rounds][0]
         if host.has_results:
             leave_policy_notices(host)
         for one in rounds:
