@@ -34,8 +34,9 @@ public sealed class DatabaseOptions
     /// <summary>True if the storage keeps commits without PostgreSQL's <c>fsync</c> and <c>full_page_writes</c>.</summary>
     public bool DurableStorage { get; init; }
 
-    /// <summary>True if the server would create a new SQLite database.</summary>
-    public bool IsFileMissing() => SqliteFile is { } file && !File.Exists(file) && !Directory.Exists(SqliteFiles.RestoreFolderOf(file));
+    /// <summary>True if the SQLite file is missing or empty, and no restore has moved it.</summary>
+    public bool IsFileMissing() =>
+        SqliteFile is { } file && SqliteFiles.IsMissingOrEmpty(file) && !Directory.Exists(SqliteFiles.RestoreFolderOf(file));
 
     public DatabaseLocation Locate()
     {

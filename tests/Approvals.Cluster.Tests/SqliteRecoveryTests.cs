@@ -58,7 +58,7 @@ public sealed partial class SqliteRecoveryTests : IAsyncLifetime
         Directory.CreateDirectory(Path.GetDirectoryName(site.SqliteFile)!);
         await File.WriteAllTextAsync(site.SqliteFile, "");
         var node = await site.StartNodeAsync();
-        await Eventually.Async(() => node.Output.Contains("exists but is empty", StringComparison.Ordinal));
+        await Eventually.Async(() => node.Output.Contains("Creating the database", StringComparison.Ordinal));
         var kept = await CreateAsync(node);
         await SucceedAsync("db", "backup", Backup);
         var lost = await CreateAsync(node);

@@ -103,7 +103,7 @@ internal sealed class PartialCopy : IDisposable
     public void Dispose()
     {
         guard.Dispose();
-        foreach (var file in SqliteFiles.Of(FilePath).Append(FilePath + ".lock"))
+        foreach (var file in SqliteFiles.Of(FilePath).Append(SqliteFiles.LockOf(FilePath)))
             File.Delete(file);
     }
 

@@ -1,3 +1,4 @@
+using System.Data.Common;
 using Approvals.Application.Journal;
 using Approvals.Storage.Sqlite;
 
@@ -11,10 +12,11 @@ internal sealed class SqliteSchema(SqliteDatabase database) : ISchema, IRestored
         var applied = await database.Requests.TransactionAsync(
             async connection =>
             {
-                RetirementMark.Refuse(await Migration.CompareAsync(connection, database.Dialect, cancellationToken));
+                RetirementMark.Refuse(await CompareAsync(connection, cancellationToken));
                 return await Migration.UpgradeAsync(connection, database, progress, cancellationToken);
             },
             cancellationToken);
+        database.FirstUse.Complete();
         return await new ColumnFill(database).FinishAsync(applied, progress, cancellationToken);
     }
 
@@ -26,22 +28,37 @@ internal sealed class SqliteSchema(SqliteDatabase database) : ISchema, IRestored
         await new ColumnFill(database).FinishAsync(applied, progress, cancellationToken);
     }
 
-    public async Task<SchemaDifference> CompareAsync(CancellationToken cancellationToken) => database.Exists
-        ? await database.Requests.ReadAsync(
+    public async Task<SchemaDifference> CompareAsync(CancellationToken cancellationToken)
+    {
+        if (SqliteFiles.IsMissingOrEmpty(database.FilePath))
+        {
+            if (database.UnfinishedRestore is { } unfinished)
+                throw new SchemaException(unfinished);
+            database.FirstUse.RequireUnused();
+            var migrations = Migration.Of(database.Dialect, "Migrations");
+            return new SchemaDifference([.. migrations.Select(migration => migration.ToString())], []) { IsDatabaseNew = true };
+        }
+
+        return await database.Requests.ReadAsync(
             async connection =>
             {
-                var difference = await Migration.CompareAsync(connection, database.Dialect, cancellationToken);
+                var difference = await CompareAsync(connection, cancellationToken);
                 return await ColumnFill.AddIfUnfinishedAsync(connection, difference, cancellationToken);
             },
-            cancellationToken)
-        : new SchemaDifference([.. Migration.Of(database.Dialect, "Migrations").Select(migration => migration.ToString())], [])
-        {
-            IsDatabaseNew = true,
-        };
+            cancellationToken);
+    }
 
     public Task<IReadOnlyList<string>> RevertAsync(int version, bool allowDataLoss, CancellationToken cancellationToken) =>
         Migration.RevertAsync(this, database, version, allowDataLoss, cancellationToken);
 
     /// <summary>SQLite compares texts by their bytes.</summary>
     public Task<IReadOnlyList<string>> OutdatedIndexesAsync(CancellationToken cancellationToken) => Task.FromResult<IReadOnlyList<string>>([]);
+
+    private async Task<SchemaDifference> CompareAsync(DbConnection connection, CancellationToken cancellationToken)
+    {
+        var difference = await Migration.CompareAsync(connection, database.Dialect, cancellationToken);
+        if (difference.IsDatabaseNew)
+            database.FirstUse.RequireUnused();
+        return difference;
+    }
 }

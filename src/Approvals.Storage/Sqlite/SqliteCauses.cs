@@ -41,7 +41,7 @@ internal static class SqliteCauses
             folder = parent;
         if (FindFolderObstacle(folder) is { } obstacle)
             return obstacle;
-        string[] files = [.. SqliteFiles.Of(file), path + ".lock"];
+        string[] files = [.. SqliteFiles.Of(file), SqliteFiles.LockOf(path)];
         return Array.Find(files, one => File.Exists(one) && !NativeFiles.IsWritable(one)) is { } denied
             ? $"The user {Environment.UserName} cannot write to the file {denied}. Check its owner and permissions."
             : null;

@@ -37,6 +37,7 @@ internal sealed class SqliteDatabase : SqlDatabase, IDisposable
             : new SqliteConnectionStringBuilder { DataSource = connectionString };
         this.time = time;
         settings.DataSource = path = Path.GetFullPath(settings.DataSource);
+        FirstUse = new SqliteFirstUse(path);
         settings.Pooling = false;
         settings.Mode = SqliteOpenMode.ReadWriteCreate;
         this.log = log ?? NullLogger.Instance;
@@ -65,6 +66,8 @@ internal sealed class SqliteDatabase : SqlDatabase, IDisposable
 
     public bool Exists => File.Exists(path);
 
+    public SqliteFirstUse FirstUse { get; }
+
     public SqliteWorkers Writer { get; }
 
     public override string? Damage => failures.Damage;
@@ -77,27 +80,25 @@ internal sealed class SqliteDatabase : SqlDatabase, IDisposable
         ? $"A restore did not finish. Run 'db restore' again. The previous database is preserved, wholly or partly in {folder}."
         : null;
 
-    /// <summary>Locks the database, and creates it if it does not exist.</summary>
+    /// <summary>Locks the database, and creates it if its path was never used.</summary>
     public override async Task ClaimAsync(CancellationToken cancellationToken)
     {
         var isFirstClaim = fileLock is null;
+        var isUnused = isFirstClaim && FirstUse.IsUnused();
         await LockAsync(cancellationToken);
         if (UnfinishedRestore is { } unfinished)
             throw new SchemaException(unfinished);
-        if (isFirstClaim && new FileInfo(SqliteFiles.Resolve(path)) is { Exists: true, Length: 0 })
-        {
-            log.LogWarning(
-                "The database file {Path} exists but is empty, so the server starts as a new installation. "
-                + "If you expected data, stop the server and run 'db restore' with a complete backup",
-                path);
-        }
-
-        if (isFirstClaim && File.Exists(path))
-            log.LogInformation("Using the database {Path}", path);
-        else if (isFirstClaim)
-            log.LogInformation("Creating the database {Path}", path);
         try
         {
+            if (isUnused)
+                FirstUse.Begin();
+            var isEmpty = SqliteFiles.IsMissingOrEmpty(path);
+            if (isEmpty)
+                FirstUse.RequireUnused();
+            if (isFirstClaim && isEmpty)
+                log.LogInformation("Creating the database {Path}", path);
+            else if (isFirstClaim)
+                log.LogInformation("Using the database {Path}", path);
             // A marker that is left from a retired file does not describe a new one.
             if (!Exists)
                 File.Delete(SqliteFiles.MoveMarkerOf(path));
@@ -117,7 +118,7 @@ internal sealed class SqliteDatabase : SqlDatabase, IDisposable
             try
             {
                 Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-                fileLock = new FileStream(path + ".lock", FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+                fileLock = new FileStream(SqliteFiles.LockOf(path), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
             }
             catch (IOException taken) when (IsLockConflict(taken))
             {

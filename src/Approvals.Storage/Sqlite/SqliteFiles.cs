@@ -18,6 +18,12 @@ internal static class SqliteFiles
     /// <summary>Version 0.6.0 retired a database by creating this file, after a copy to PostgreSQL.</summary>
     public static string MoveMarkerOf(string path) => Resolve(path) + ".moved";
 
+    /// <summary>The file that a process locks while it uses the database. It stays when the process exits.</summary>
+    public static string LockOf(string path) => path + ".lock";
+
+    /// <summary>Does not open the file, because SQLite would delete the write-ahead log of an empty one.</summary>
+    public static bool IsMissingOrEmpty(string path) => new FileInfo(Resolve(path)) is { Exists: false } or { Length: 0 };
+
     public static bool HasLog(string path) => new FileInfo(Resolve(path) + "-wal") is { Exists: true, Length: > 0 };
 
     /// <summary>Opens a database that a server may be using.</summary>

@@ -148,14 +148,14 @@ internal static class DoctorChecks
     private static async Task<IReadOnlyList<Finding>> DatabaseAsync(ServiceSettings settings, CancellationToken cancellationToken)
     {
         var options = settings.Database;
+        await using var services = new ServiceCollection().AddStorage(options).AddPolicyChecks(settings).BuildServiceProvider();
+        var schema = await services.GetRequiredService<ISchema>().CompareAsync(cancellationToken);
         if (options.IsFileMissing())
         {
             const string Remedy = "if you expected data, check Database:ConnectionString and the working directory";
             return [Finding.Warning("database", $"there is no database at {options.SqliteFile}; the server would create one", Remedy)];
         }
 
-        await using var services = new ServiceCollection().AddStorage(options).AddPolicyChecks(settings).BuildServiceProvider();
-        var schema = await services.GetRequiredService<ISchema>().CompareAsync(cancellationToken);
         if (schema.Retirement is { } retirement)
             return [Finding.Wrong("database", retirement.Problem, $"{retirement.Switch}; to return instead: {Retirement.Remedy}")];
         var outdated = await services.GetRequiredService<ISchema>().OutdatedIndexesAsync(cancellationToken);
