@@ -2,7 +2,7 @@ namespace Approvals.Application;
 
 /// <summary>
 /// Opens when the database is prepared. Until then, queries could miss rows, so the node joins no cluster, runs no background work and
-/// answers only probes.
+/// answers only calls that need no database.
 /// </summary>
 public sealed class SchemaGate
 {

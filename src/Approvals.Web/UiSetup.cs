@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using Approvals.Application.Keys;
 using Approvals.Application.NamedPolicies;
+using Approvals.Http.Errors;
 using Approvals.Http.Requests;
 using Approvals.Web.Accounts;
 using Approvals.Web.Agents;
@@ -13,6 +14,7 @@ using Approvals.Web.ConfirmLinks;
 using Approvals.Web.Deliveries;
 using Approvals.Web.Desk;
 using Approvals.Web.Downloads;
+using Approvals.Web.Errors;
 using Approvals.Web.Freezes;
 using Approvals.Web.Groups;
 using Approvals.Web.Guards;
@@ -44,6 +46,7 @@ public static class UiSetup
     {
         services.AddRazorComponents();
         services.AddSingleton<AssetStore>();
+        services.AddSingleton<IUnavailablePage, UnavailablePage>();
         services.AddSingleton(CliFiles.OfServer());
         services.AddSingleton<Confirmation>();
         services.AddSingleton<ReviewReader>();
@@ -83,7 +86,7 @@ public static class UiSetup
             ui.Use(PageFaults.RequireHostAsync);
             ui.Use(PageFaults.AnswerUnknownAsync);
         });
-        app.MapGet("/assets/{name}", Serve).ExcludeFromDescription();
+        app.MapGet("/assets/{name}", Serve).ExcludeFromDescription().WithMetadata(new WorksWithoutDatabase());
         app.MapGuide();
         app.MapDownloads();
         var pages = app.MapPages().AddEndpointFilter(ReauthenticationPages.AskIfRequiredAsync);

@@ -19,6 +19,9 @@ public sealed class Readiness(
 
     public Task WhenSchemaPrepared => schema.WhenOpen;
 
+    /// <summary>A sentence about the step that the preparation has reached. Anyone can read it, so it must never quote an error.</summary>
+    public string Progress { get; set; } = "";
+
     public void MarkSchemaPrepared() => schema.Open();
 
     public Task WhenWarm => warm.Task;

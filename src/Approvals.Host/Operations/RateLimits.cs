@@ -39,7 +39,7 @@ public static class RateLimits
 
     private static Task RefuseAsync(HttpContext context, RateLimitPolicy policy, int seconds)
     {
-        if (RefusalPage.IsWantedBy(context.Request))
+        if (context.Request.IsPageRequest())
             return AnswerPersonAsync(context, policy, seconds);
         var whose = context.GetCaller() is null ? "each unauthenticated IP address" : "each caller";
         var problem = new Problem(ErrorKind.RateLimited, $"Rate limit exceeded: {whose} can make {policy.Permits} requests per minute. Try again in {seconds} s.") { RetryAfter = seconds, Limit = policy };

@@ -1,5 +1,4 @@
 using System.Net;
-using Approvals.Http.Requests;
 
 namespace Approvals.Host.Operations;
 
@@ -9,8 +8,6 @@ namespace Approvals.Host.Operations;
 /// </summary>
 internal static class RefusalPage
 {
-    public static bool IsWantedBy(HttpRequest request) => !request.IsApiCall() && request.WantsPage();
-
     public static Task WriteAsync(HttpContext context, int status, string title, string text)
     {
         context.Response.StatusCode = status;

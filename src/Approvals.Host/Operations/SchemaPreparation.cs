@@ -56,7 +56,7 @@ public sealed class SchemaPreparation(
         catch (TimeoutException) when (!first.IsCompleted)
         {
             log.LogWarning(
-                "The database schema is not ready after {Seconds} s. The node answers only health checks until the schema is up to date",
+                "The database schema is not ready after {Seconds} s. The node returns 503 until the schema is up to date",
                 FirstAttempt.TotalSeconds);
         }
         catch (Exception fault) when (!cancellationToken.IsCancellationRequested && IsTransient(fault))
@@ -91,6 +91,7 @@ public sealed class SchemaPreparation(
 
     private async Task PrepareAsync(CancellationToken cancellationToken)
     {
+        readiness.Progress = "Connecting to the database and applying any migrations.";
         if (newDatabaseGuard is not null)
             await newDatabaseGuard.CheckAsync(schema, cancellationToken);
         if ((await schema.PrepareAsync(cancellationToken, ReportProgress)).Newer is { Count: > 0 } newer)
@@ -110,6 +111,7 @@ public sealed class SchemaPreparation(
 
     private void ReportProgress(long count, string what)
     {
+        readiness.Progress = $"Upgrading the database: {count} {what}.";
         var isNewStep = count < lastCount;
         lastCount = count;
         if (!isNewStep && reportedAt is { } last && time.GetElapsedTime(last) < ProgressInterval)
@@ -128,6 +130,7 @@ public sealed class SchemaPreparation(
             MaxDelay = LongestPause,
             OnRetry = failed =>
             {
+                readiness.Progress = "Waiting for the database to become available.";
                 var reason = failed.Outcome.Exception?.Message;
                 if (reason != loggedReason)
                     log.LogWarning("The database is not available yet, and the server keeps trying: {Reason}", reason);

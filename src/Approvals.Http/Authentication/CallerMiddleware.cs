@@ -38,8 +38,9 @@ public sealed class CallerMiddleware(RequestDelegate next, CallerResolver caller
     private static Problem? RefusalOf(Exception failure, HttpRequest request) => failure switch
     {
         ProblemException refused => refused.Problem,
-        JournalUnavailableException { CannotWrite: true } when !request.IsProbe() => Problems.CannotWrite,
-        JournalException when !request.IsProbe() => Problems.CredentialUnknown,
+        JournalException when request.IsProbe() || WorksWithoutDatabase.IsSetFor(request) => null,
+        JournalUnavailableException { CannotWrite: true } => Problems.CannotWrite,
+        JournalException => Problems.CredentialUnknown,
         _ => null,
     };
 

@@ -4,6 +4,7 @@ using Approvals.Domain;
 using Approvals.Http.Addresses;
 using Approvals.Http.Answers;
 using Approvals.Http.RateLimiting;
+using Approvals.Http.Requests;
 
 namespace Approvals.Http.Errors;
 
@@ -50,6 +51,8 @@ public sealed record Problem(ErrorKind Kind, string Detail, IReadOnlyDictionary<
         if (RetryAfter is { } seconds)
             response.Headers.RetryAfter = seconds.ToString(CultureInfo.InvariantCulture);
         Limit?.AddTo(response.Headers, left: 0, RetryAfter);
+        if (IsShownAsPage(httpContext.Request) && httpContext.RequestServices.GetService<IUnavailablePage>() is { } page)
+            return page.WriteAsync(httpContext, this);
         return JsonAnswer.WriteAsync(httpContext, ContentType, Document(httpContext));
     }
 
@@ -67,6 +70,8 @@ public sealed record Problem(ErrorKind Kind, string Detail, IReadOnlyDictionary<
         AppliesItself = AppliesItself ? true : null,
         Running = Running,
     };
+
+    private bool IsShownAsPage(HttpRequest request) => Kind == ErrorKind.Unavailable && request.IsPageRequest() && request.HasValidHost();
 
     private Dictionary<string, string[]>? ErrorsFor(HttpContext context)
     {

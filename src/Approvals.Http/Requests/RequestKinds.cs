@@ -22,6 +22,13 @@ public static class RequestKinds
     /// <summary>True when a browser sent the request to show the answer to a person.</summary>
     public static bool WantsPage(this HttpRequest request) => request.Headers.Accept.ToString().Contains("text/html", StringComparison.OrdinalIgnoreCase);
 
+    /// <summary>True if a refusal should be a page instead of a problem document.</summary>
+    public static bool IsPageRequest(this HttpRequest request) => !request.IsApiCall() && request.WantsPage();
+
+    /// <summary>True if the request has the Host header that rendering a page needs.</summary>
+    public static bool HasValidHost(this HttpRequest request) =>
+        Uri.TryCreate($"{request.Scheme}://{request.Host}/", UriKind.Absolute, out _);
+
     /// <summary>Adds middleware that calls of the API do not pass.</summary>
     public static void UseOutsideApi(this IApplicationBuilder app, Action<IApplicationBuilder> configure) =>
         app.UseWhen(context => !context.Request.IsApiCall(), configure);

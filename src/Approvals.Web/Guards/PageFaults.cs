@@ -48,7 +48,7 @@ internal static class PageFaults
     /// </summary>
     public static Task RequireHostAsync(HttpContext context, RequestDelegate next) =>
         context.Request.Path.StartsWithSegments("/health", StringComparison.OrdinalIgnoreCase)
-        || Uri.TryCreate($"{context.Request.Scheme}://{context.Request.Host}/", UriKind.Absolute, out _)
+        || context.Request.HasValidHost()
             ? next(context)
             : new Problem(ErrorKind.InvalidRequest, "The Host header is not a valid host name.").ExecuteAsync(context);
 }

@@ -1,4 +1,5 @@
 using Approvals.Http.Errors;
+using Approvals.Http.Requests;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
 
@@ -11,7 +12,7 @@ internal static class GuidePages
 {
     public static void MapGuide(this IEndpointRouteBuilder app)
     {
-        var guide = app.MapGroup(GuideAddresses.Root).ExcludeFromDescription().AllowAnonymous();
+        var guide = app.MapGroup(GuideAddresses.Root).ExcludeFromDescription().AllowAnonymous().WithMetadata(new WorksWithoutDatabase());
         guide.MapGet("/images/{name}", ShowPicture);
         var pages = guide.MapGroup("").AddEndpointFilter(PageHeaders.AddAsync).AddEndpointFilter(PageFaults.CatchAsync);
         pages.MapGet("", ShowContents);

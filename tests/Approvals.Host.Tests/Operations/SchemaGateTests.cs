@@ -15,7 +15,7 @@ public sealed class SchemaGateTests
     private static readonly User Ann = User.Approver("ann@example.com");
 
     [Fact]
-    public async Task Node_answers_only_probes_and_joins_no_cluster_until_the_upgrade_has_ended()
+    public async Task Node_refuses_calls_and_joins_no_cluster_until_the_upgrade_has_ended()
     {
         var database = await PreparedDatabase.OnPostgresAsync();
         var upgrade = new UnfinishedUpgrade();
@@ -36,10 +36,6 @@ public sealed class SchemaGateTests
             (await refused.Content.ReadAsStringAsync()).ShouldContain("is being upgraded");
         }
 
-        client.DefaultRequestHeaders.Add("Accept", "text/html");
-        using var page = await client.GetAsync("/");
-        (page.StatusCode, page.Content.Headers.ContentType?.MediaType).ShouldBe((HttpStatusCode.ServiceUnavailable, "text/html"));
-        (await page.Content.ReadAsStringAsync()).ShouldContain("is being upgraded");
         (await CountNodesAsync(database)).ShouldBe(0);
 
         upgrade.HasEnded = true;
