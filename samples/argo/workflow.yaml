@@ -96,21 +96,10 @@ spec:
             }
             # Only one pod can use the approval, so a retried step does not deploy twice.
             key=$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')
-            use() { call -X POST -H 'Content-Length: 0' -H "Idempotency-Key: $key" "$APPROVAL/$1"; }
-            # Servers before 0.6.0 collect and check in two calls.
-            start_on_older_server() {
-              use collect
-              case $answer in 200*) call "$APPROVAL/gate" ;; esac
-              case $answer$body in
-                409*'"code":"frozen"'*) answer=408 ;;
-                200*'"startHold":{'*) answer=408 body='"detail":"A freeze holds the approval."' ;;
-              esac
-            }
             # A pod can start long after the wait has ended, so it starts the action itself.
             seconds=0 reported=''
             while :; do
-              use "start?wait=$seconds"
-              case $answer$body in 404*'"code":'*) ;; 404*) start_on_older_server ;; esac
+              call -X POST -H 'Content-Length: 0' -H "Idempotency-Key: $key" "$APPROVAL/start?wait=$seconds"
               detail=$(printf '%s\n' "$body" | grep -oE '"detail":"([^"\\]|\\.)*' | head -n 1 | cut -c11-)
               case $answer in
                 # The header is required, because a proxy can answer with its own page and status 200.

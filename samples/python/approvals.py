@@ -25,9 +25,11 @@ import urllib.error
 import urllib.parse
 import urllib.request
 import uuid
-from typing import Callable, Optional
+from typing import Optional
 
 VERSION = "0.8.0"
+WITHDRAWAL_REASON = "The program that asked has ended."
+TOO_OLD = "The server is older than version 0.7.0, which this client requires. Upgrade the server, or use a client of the server's version."
 
 
 class Refused(Exception):
@@ -85,7 +87,7 @@ class Approvals:
         It waits for the decision, for the end of a freeze and for the server. A second call fails unless both calls have the same random key.
         """
         key = key or uuid.uuid4().hex
-        return self._when_allowed(id, lambda: self._start_now(id, key))
+        return self._start(id, None, key)
 
     def check(self, id: str) -> dict:
         """Returns the approval if the server says that it holds now. Raises Refused otherwise, and if the server cannot be reached.
@@ -93,14 +95,10 @@ class Approvals:
         The code is `expired` for an approval that has expired or was revoked, `frozen` during a freeze, and otherwise `not-approved`.
         """
         try:
-            # Servers of every version report expiry and revocation at the gate.
             approval = self._call("GET", "/api/approvals/%s/gate?pending=200&rejected=200&cancelled=200" % id, attempts=5)
         except (OSError, http.client.HTTPException) as error:
             raise Refused(503, {"code": "unavailable", "detail": "Cannot reach the server: %s" % error}) from error
-        if approval.get("startHold"):
-            raise Refused(409, {"code": "frozen", "detail": "On hold for a freeze: %s" % approval["startHold"]["reason"]})
-        status = approval.get("effectiveStatus", approval["status"])
-        if status == "approved":
+        if approval["effectiveStatus"] == "approved":
             return approval
         raise _not_approved(approval)
 
@@ -140,39 +138,23 @@ class Approvals:
         """Reports whether the approved action "succeeded" or "failed". The details are exitCode, message and link."""
         return self._call("POST", "/api/approvals/%s/result" % id, dict(details, outcome=outcome))
 
-    def _when_allowed(self, id: str, attempt: Callable[[], dict]) -> dict:
-        """The start loop. The attempt is one start, which does not wait."""
+    def _start(self, id: str, options: Optional[dict], key: Optional[str] = None) -> dict:
+        """The start loop. No single `start` waits at the server."""
         while True:
             # A long poll would report a freeze only when it ends.
             decided = self._call("GET", "/api/approvals/%s/decision?wait=0" % id, attempts=None) or self.wait(id)
             if decided["status"] != "approved":
                 raise _not_approved(decided)
             try:
-                approval = attempt()
+                approval = self._call("POST", "/api/approvals/%s/start" % id, options, key, attempts=None)
                 self._last_notice = None
                 return approval
             except Refused as refused:
-                is_temporary = refused.status in (408, 429) or refused.status >= 500 or refused.code == "frozen"
+                is_temporary = refused.status in (408, 429) or refused.status >= 500
                 if not is_temporary:
                     raise
                 self._say_once(refused.code, str(refused))
             time.sleep(random.uniform(1, 2))
-
-    def _start_now(self, id: str, key: str) -> dict:
-        try:
-            return self._call("POST", "/api/approvals/%s/start" % id, key=key, attempts=None)
-        except Refused as refused:
-            if refused.code != "http-404":
-                raise
-        return _collect_and_check(self, id, key)
-
-    def _start_without_claim(self, id: str) -> dict:
-        try:
-            return self._call("POST", "/api/approvals/%s/start" % id, {"claim": False}, attempts=None)
-        except Refused as refused:
-            if not _refuses_claim_option(refused):
-                raise
-        return self.check(id)
 
     def _report_hold(self, approval: dict) -> None:
         if (approval.get("hold") or {}).get("kind") == "freeze":
@@ -218,7 +200,7 @@ class Approvals:
                     raise Refused(answer.status, {"detail": "The response lacks the header Approval-Status: approved. A proxy may have sent it."})
                 if text and not text.startswith(b"{"):
                     raise OSError("A proxy returned a web page instead of the server's response.")
-                return json.loads(text) if text else None
+                return _supported(json.loads(text)) if text else None
             except Refused as error:
                 if error.code != "token-unavailable":
                     raise
@@ -268,32 +250,21 @@ def _enclosing_headers() -> dict:
 
 
 def _not_approved(approval: dict) -> Refused:
-    status = approval.get("effectiveStatus", approval["status"])
+    status = approval["effectiveStatus"]
     detail = "%s: %s" % (status, reason_of(approval)) if approval["decision"] else "The request is still pending."
     return Refused(409, {"code": "not-approved", "detail": detail, "approval": approval})
 
 
-# The adapter for older servers. Those before 0.6.0 have neither `start` nor reason codes, and 0.6.0 lacks the option `claim`.
-WITHDRAWAL_REASON = "The program that asked has ended."
-
-
-def _collect_and_check(approvals: Approvals, id: str, key: str) -> dict:
-    try:
-        approvals._call("POST", "/api/approvals/%s/collect" % id, key=key, attempts=None)
-    except Refused as refused:
-        # Servers before 0.1.0 cannot collect.
-        if refused.code != "http-404":
-            raise
-    return approvals.check(id)
-
-
-def _refuses_claim_option(refused: Refused) -> bool:
-    return refused.code == "http-404" or (refused.code == "invalid-request" and "claim" in refused.problem.get("errors", {}))
+def _supported(response: dict) -> dict:
+    """Each approval of a supported server has the member `attempts`."""
+    if "id" in response and "attempts" not in response:
+        raise Refused(200, {"code": "server-too-old", "detail": TOO_OLD})
+    return response
 
 
 def _is_withdrawn(approval: dict) -> bool:
     decision = approval.get("decision") or {}
-    return decision.get("reasonCode") == "withdrawn" or decision.get("reason") == WITHDRAWAL_REASON
+    return decision.get("reasonCode") == "withdrawn"
 
 
 def _read_token(path: str) -> str:
@@ -352,7 +323,7 @@ def main(title, *approvers):
         print("Waiting for %s/approvals/%s" % (approvals.url, request["id"]), file=sys.stderr)
         approvals._report_hold(request)
         if os.environ.get("APPROVAL_KEY"):
-            approval = approvals._when_allowed(request["id"], lambda: approvals._start_without_claim(request["id"]))
+            approval = approvals._start(request["id"], {"claim": False})
         else:
             approval = approvals.start(request["id"])
     except SystemExit:

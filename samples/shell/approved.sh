@@ -35,7 +35,6 @@ run=$(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')
 key=${APPROVAL_KEY:-${APPROVAL_RUN_KEY:-$run}}
 until_collected=''
 [ -n "${APPROVAL_KEY:-}" ] || until_collected=${APPROVAL_RUN_KEY:+?untilCollected=true}
-ended='The program that asked has ended.'
 ask_again=15 not_yet=16
 id='' waiting='' stopped='' reported='' look=${APPROVAL_LOOK:-}
 token_attempts=5
@@ -509,7 +508,8 @@ lapsed() {
 }
 
 withdraw() {
-  case $(status_of "$(post "{\"reason\": \"$ended\"}" -H 'Approval-Reason-Code: withdrawn' --max-time 5 "$url/$id/cancel")") in
+  withdrawal='{"reason": "The program that asked has ended."}'
+  case $(status_of "$(post "$withdrawal" -H 'Approval-Reason-Code: withdrawn' --max-time 5 "$url/$id/cancel")") in
     200 | 409) ;;
     *) say "Could not cancel request $id." >&2 ;;
   esac
@@ -552,25 +552,7 @@ consult() {
 }
 
 # gate SECONDS: The gate answers every decision with 200 here, because some proxies replace other answers.
-gate() {
-  consult --max-time $(($1 + 20)) "$url/$id/gate?wait=$1&pending=200&rejected=200&cancelled=200"
-  # Version 0.5.0 opens the gate for a used approval during a freeze.
-  case $answer$(body_of "$response" | member startHold) in 200:approved::\{*) answer=409:pending:frozen: ;; esac
-}
-
-# use ROUTE BODY
-use() { consult --max-time 20 -H 'Content-Type: application/json' --data-binary "$2" -H "Idempotency-Key: $run" "$url/$id/$1"; }
-
-# Servers before 0.7.0 cannot start without using up the approval, so APPROVAL_KEY only checks it.
-# Servers before 0.6.0 collect and check in two calls. Servers before 0.1.0 can only check.
-start_on_older_server() {
-  if [ -n "${APPROVAL_KEY:-}" ]; then
-    gate 0
-    return
-  fi
-  use collect ''
-  case $answer$response in 200:*"\"id\":\"$id\""* | 404:::*) gate 0 ;; esac
-}
+gate() { consult --max-time $(($1 + 20)) "$url/$id/gate?wait=$1&pending=200&rejected=200&cancelled=200"; }
 
 # With APPROVAL_KEY, the start does not use up the approval. With a command, it promises a result, for which newer runs wait.
 call_start() {
@@ -578,11 +560,7 @@ call_start() {
     [ -z "${APPROVAL_KEY:-}" ] || say '"claim": false'
     [ -z "$has_command" ] || say '"reportsResult": true'
   } | joined)
-  use start "{$start_options}"
-  case $answer in
-    404:::) start_on_older_server ;;
-    400::invalid-request:) [ -z "$(body_of "$response" | member errors | member claim)" ] || start_on_older_server ;;
-  esac
+  consult --max-time 20 -H 'Content-Type: application/json' --data-binary "{$start_options}" -H "Idempotency-Key: $run" "$url/$id/start"
 }
 
 detail() { body_of "$response" | members | text '^"detail":'; }
@@ -644,7 +622,7 @@ reason() {
   say "${why:-$(say "$decided" | text '^\{[^}]*"cause":')}"
 }
 
-# send FACTS: Sets created to the response. The source must not make a request invalid or too large, and servers before 0.7.0 refuse it.
+# send FACTS: Sets created to the response. The source must not make a request invalid or too large.
 send() {
   send_with "$1" "$request_source"
   case $(status_of "$created") in 400 | 413) [ -z "$request_source" ] || send_with "$1" '' ;; esac
@@ -672,7 +650,7 @@ send_with() {
   done
 }
 
-# The key has a request with another body. Only its facts may differ: an older script sent none, and another run or agent sent others.
+# The key has a request with another body. Only its facts may differ: another run or agent sent none, or others.
 # The server still compares the rest of the body, and none of these calls can create a request.
 resume() {
   send ''
@@ -694,13 +672,18 @@ create() {
 }
 
 # Succeeds if the key found an expired approval, or a request that an earlier call withdrew when it was stopped.
-# Servers and scripts before 0.6.0 mark a withdrawal only by its reason.
 needs_new_key() {
   case $(status_of "$created") in
     409) body_of "$created" | grep -qF '"code":"expired"' ;;
-    200) body_of "$created" | member decision | members | grep -qxF -e '"reasonCode":"withdrawn"' -e "\"reason\":\"$ended\"" ;;
+    200) body_of "$created" | member decision | members | grep -qxF '"reasonCode":"withdrawn"' ;;
     *) false ;;
   esac
+}
+
+# Each approval of a supported server has the member "attempts".
+require_supported_server() {
+  [ -n "$(body_of "$created" | member attempts)" ] ||
+    fail "The server is older than version 0.7.0, which this client requires. Upgrade the server, or use a client of the server's version."
 }
 
 ask() {
@@ -723,6 +706,7 @@ ask() {
     *) refused ;;
   esac
   [ -z "$stopped" ] || stop "$stopped"
+  require_supported_server
   warn_if_going_back
   echo "Waiting for $server/approvals/$id" >&2
   report_wait "$created"
@@ -738,8 +722,8 @@ report_result() {
   while :; do
     response=$(post "$1" --max-time 10 -H "Approval-Attempt: $attempt" "$url/$id/result" 2>/dev/null) || response='code: 000'
     case $(status_of "$response"):$(body_of "$response" | member code | tr -d '"') in
-      # Servers before 0.3.0 do not accept results. A later replay may have taken over.
-      200:* | 404: | 409:already-reported) return 0 ;;
+      # A later replay may have taken over.
+      200:* | 409:already-reported) return 0 ;;
       000:* | 30[237]:* | 408:* | 429:* | 5*) [ "$(date +%s)" -lt "$retry_until" ] || break ;;
       *) break ;;
     esac

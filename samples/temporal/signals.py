@@ -5,7 +5,6 @@ This program receives the decision and sends the signal `approval` over Temporal
 `temporal-run` has the id of the run that asked, so that a later run with the same workflow id gets no old decision.
 """
 
-import datetime
 import itertools
 import os
 import sys
@@ -37,7 +36,8 @@ def signal(event: Approval) -> None:
     if not event.workflow_id:
         print("ignored: %s has no workflowId" % event.id, flush=True)
         return
-    approval = read_again(event) if CAN_READ_APPROVALS else as_sent(event)
+    # Without an API key, the webhook is the only source.
+    approval = read_again(event) if CAN_READ_APPROVALS else event
     execution = {"workflowId": event.workflow_id}
     if "temporal-run" in event.tags:
         execution["runId"] = event.tags["temporal-run"]
@@ -56,17 +56,6 @@ def read_again(event: Approval) -> Approval:
         if refusal.approval is None or refusal.approval.effective_status in ("pending", "approved"):
             raise
         return refusal.approval
-
-
-def as_sent(event: Approval) -> Approval:
-    """Without an API key, the webhook is the only source. Servers before 0.3.0 send no effectiveStatus."""
-    if event.effective_status:
-        return event
-    if event.revoked:
-        return Approval(event, effectiveStatus="revoked")
-    if event.valid_until and event.valid_until <= datetime.datetime.now(datetime.timezone.utc):
-        return Approval(event, effectiveStatus="expired")
-    return Approval(event, effectiveStatus=event.status)
 
 
 def argument_of(approval: Approval) -> Dict[str, Any]:

@@ -12,15 +12,14 @@
 export interface Approval {
   id: string;
   status: "pending" | "approved" | "rejected" | "cancelled";
-  /** What held when the server responded. Servers before 0.3.0 omit it. */
+  /** What held when the server responded. */
   effectiveStatus?: Approval["status"] | "expired" | "revoked";
-  startHold?: { reason: string };
   title: string;
   context: Record<string, unknown> | null;
   contextHash: string;
   decision: {
     outcome: string; cause: string; by: string[]; reason: string | null; inputs: Record<string, unknown> | null; at: string;
-    /** "frozen" or "withdrawn". Servers before 0.6.0 omit it. */
+    /** "frozen" or "withdrawn". */
     reasonCode?: string | null;
   } | null;
   [field: string]: unknown;
@@ -62,6 +61,14 @@ const saysToWait = ({ status, code }: Refused) => code === "frozen" || (status =
 
 function asRefused(error: unknown): Refused {
   return error instanceof Refused ? error : new Refused(503, { code: "unavailable", detail: `Cannot reach the server: ${error}` });
+}
+
+/** Each approval of a supported server has the member `attempts`. */
+function supported(approval: Approval): Approval {
+  if (approval["attempts"] !== undefined) return approval;
+  const remedy = "Upgrade the server, or use a client of the server's version.";
+  const detail = `The server is older than version 0.7.0, which this client requires. ${remedy}`;
+  throw new Refused(200, { code: "server-too-old", detail });
 }
 
 /** About a minute of retries bridges a late rotation of the token file, or an outage of the token endpoint. */
@@ -142,7 +149,6 @@ export class Approvals {
         return await this.call("POST", path, undefined, key, signal, this.hasResponded ? Infinity : 8);
       } catch (error) {
         signal?.throwIfAborted();
-        if (error instanceof Refused && error.code === "http-404") return this.startOnOlderServer(id, key, signal);
         throw asRefused(error);
       }
     });
@@ -158,13 +164,11 @@ export class Approvals {
    * The code is "expired" for an approval that has expired or was revoked, "frozen" during a freeze, and otherwise "not-approved".
    */
   async check(id: string): Promise<Approval> {
-    // Servers of every version report expiry and revocation at the gate.
     const path = `/${id}/gate?pending=200&rejected=200&cancelled=200`;
     const approval = await this.call("GET", path, undefined, undefined, undefined, 4).catch((error: unknown) => {
       throw asRefused(error);
     });
-    if (approval?.startHold) throw new Refused(409, { code: "frozen", detail: `On hold for a freeze: ${approval.startHold.reason}` });
-    const status = approval?.effectiveStatus ?? approval?.status;
+    const status = approval?.effectiveStatus;
     if (approval && status === "approved") return approval;
     const reason = approval?.decision?.reason ?? approval?.decision?.cause ?? "no decision";
     throw new Refused(409, { code: "not-approved", detail: `${status}: ${reason}` });
@@ -205,14 +209,6 @@ export class Approvals {
     }
   }
 
-  /** Servers before 0.6.0 have no `start`. The first check keeps a rejection from being collected. */
-  private async startOnOlderServer(id: string, key: string, signal?: AbortSignal): Promise<Approval> {
-    await this.wait(id, signal);
-    await this.check(id);
-    await this.call("POST", `/${id}/collect`, undefined, key, signal, Infinity);
-    return this.check(id);
-  }
-
   /** Repeats what did not get an answer. Every call may be repeated: it has a key, or the same effect again. */
   private async call(method: string, path: string, body?: object, key?: string, signal?: AbortSignal, attempts = 8): Promise<Approval | null> {
     const headers: Record<string, string> = { Accept: "application/json" };
@@ -241,7 +237,7 @@ export class Approvals {
           throw new Refused(answer.status, { code: "proxy-response", detail: `A proxy responded instead of the server: ${answer.url}` });
         }
         if (isPage) throw new Error(`A proxy returned a web page instead of the server's response: ${answer.url}`);
-        if (answer.ok) return isJson ? (JSON.parse(text) as Approval) : null;
+        if (answer.ok) return isJson ? supported(JSON.parse(text) as Approval) : null;
         // A balancer led from http to https. On the way fetch drops the token, and after 302 it sends GET instead of POST.
         const moved = answer.redirected && [401, 405].includes(answer.status) && { detail: `The server redirected to ${answer.url.split("/api/")[0]}. Use that URL instead.` };
         failure = new Refused(answer.status, moved || (isJson ? JSON.parse(text) : {}));

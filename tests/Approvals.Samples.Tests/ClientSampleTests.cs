@@ -49,7 +49,8 @@ public sealed class ClientSampleTests(LiveService service)
     [InlineData(Sample.Python, "python/approvals.py", "Deploy")]
     public async Task Program_says_that_nobody_decided_in_time(string program, params string[] arguments)
     {
-        var timedOut = new { id = "4711", status = "rejected", decision = new { outcome = "rejected", cause = "timeout", by = Array.Empty<string>(), reason = (string?)null } };
+        var decision = new { outcome = "rejected", cause = "timeout", by = Array.Empty<string>(), reason = (string?)null };
+        var timedOut = new { id = "4711", status = "rejected", effectiveStatus = "rejected", attempts = 0, decision };
         await using var decided = await FakeProxy.StartAsync(app =>
         {
             app.MapPost("/api/approvals", () => Results.Created("/api/approvals/4711", timedOut));
@@ -80,9 +81,8 @@ public sealed class ClientSampleTests(LiveService service)
                 keys.Enqueue(key);
                 return key == "build" || (key == "build+" && keys.Count(one => one == key) > 1)
                     ? Expired(StatusCodes.Status409Conflict)
-                    : Results.Created($"/api/approvals/{key.Length}", new { id = $"{key.Length}" });
+                    : Results.Created($"/api/approvals/{key.Length}", new { id = $"{key.Length}", attempts = 0 });
             });
-            app.MapGet("/api/approvals/{id}", (string id) => Results.Json(new { id, decision = new { by = Array.Empty<string>() } }));
             app.Map("/api/approvals/{id}/{call}", (string id, HttpContext context) =>
             {
                 var isExpired = id == $"{"build+".Length}";
@@ -102,10 +102,11 @@ public sealed class ClientSampleTests(LiveService service)
     [InlineData(Sample.Python, "python/approvals.py", "Deploy")]
     public async Task Program_whose_request_was_replaced_names_the_newer_one(string program, params string[] arguments)
     {
-        var replaced = new { id = "4711", status = "cancelled", decision = new { outcome = "cancelled", cause = "superseded", by = Array.Empty<string>(), reason = (string?)null, supersededBy = "4712" } };
+        var decision = new { cause = "superseded", by = Array.Empty<string>(), reason = (string?)null, supersededBy = "4712" };
+        var replaced = new { id = "4711", status = "cancelled", effectiveStatus = "cancelled", attempts = 0, decision };
         await using var decided = await FakeProxy.StartAsync(app =>
         {
-            app.MapPost("/api/approvals", () => Results.Created("/api/approvals/4711", new { id = "4711" }));
+            app.MapPost("/api/approvals", () => Results.Created("/api/approvals/4711", new { id = "4711", attempts = 0 }));
             app.MapGet("/{**path}", (HttpContext context) =>
             {
                 context.Response.Headers["Approval-Status"] = "cancelled";
@@ -138,7 +139,7 @@ public sealed class ClientSampleTests(LiveService service)
     {
         await using var proxy = await FakeProxy.StartAsync(app =>
         {
-            app.MapPost("/api/approvals", () => Results.Created("/api/approvals/4711", null));
+            app.MapPost("/api/approvals", () => Results.Created("/api/approvals/4711", new { id = "4711", attempts = 0 }));
             app.MapGet("/{**path}", () => "<html>Sign in to this network first.</html>");
         });
 
@@ -176,7 +177,7 @@ public sealed class ClientSampleTests(LiveService service)
             var request = context.Request;
             var answer = request.Method == method
                 ? Results.Redirect($"https://{request.Host}{request.Path}{request.QueryString}")
-                : Results.Created("/api/approvals/4711", new { id = "4711" });
+                : Results.Created("/api/approvals/4711", new { id = "4711", attempts = 0 });
             return answer.ExecuteAsync(context);
         }));
         var address = balancer.Urls.Single();

@@ -19,19 +19,13 @@ public sealed class PythonClientTests(LiveService service)
 
     [Fact]
     [Trait("Tier", "System")]
-    public async Task Start_falls_back_to_collecting_with_server_0_5()
-    {
-        var released = new LiveService { HostAssembly = ReleasedServer.Of("0.5.0") };
-        await released.InitializeAsync();
-        try
-        {
-            await RunTestsAsync(released, "tests.test_start.AnyServer", "tests.test_source.AnyServer");
-        }
-        finally
-        {
-            await released.DisposeAsync();
-        }
-    }
+    public Task Client_works_with_the_previous_server() =>
+        LiveService.WithReleasedAsync(ReleasedServer.Previous, server => RunTestsAsync(server, "tests.test_start", "tests.test_source"));
+
+    [Fact]
+    [Trait("Tier", "System")]
+    public Task Client_refuses_an_older_server() =>
+        LiveService.WithReleasedAsync(ReleasedServer.Of("0.6.0"), server => RunTestsAsync(server, "tests.old_server"));
 
     [Fact]
     [Trait("Tier", "System")]
@@ -65,7 +59,7 @@ public sealed class PythonClientTests(LiveService service)
         await using var tests = Sample.StartIn(
             Client, server, "python3", ["-m", "unittest", .. arguments], [("PYTHONPATH", "src"), .. UserTokens()]);
         (await tests.ExitAsync(within: TimeSpan.FromMinutes(5))).ShouldBe(0, tests.Output);
-        tests.Output.ShouldMatch(@"Ran \d\d+ tests in [\d.]+s\n\nOK\n", "some were skipped");
+        tests.Output.ShouldMatch(@"Ran [1-9]\d* tests in [\d.]+s\n\nOK\n", "some were skipped");
     }
 
     private static (string Name, string Value)[] UserTokens() =>

@@ -13,7 +13,7 @@ namespace Approvals.Samples.Tests;
 public sealed class ShellStartTests : IAsyncLifetime
 {
     private const string Current = "current";
-    private const string Older = "0.5.0";
+    private const string Previous = "previous";
     private const string Action = "deploying";
     private const string FreezeReason = "Checkout is down.";
 
@@ -34,20 +34,19 @@ public sealed class ShellStartTests : IAsyncLifetime
     [Theory]
     [InlineData(Current, "shell")]
     [InlineData(Current, "argo")]
-    [InlineData(Older, "shell")]
-    [InlineData(Older, "argo")]
+    [InlineData(Previous, "shell")]
+    [InlineData(Previous, "argo")]
     public async Task Freeze_between_the_decision_and_the_start_is_reported_and_the_action_runs_once_after_the_lift(
         string version, string sample)
     {
         await StartServerAsync(version);
         var freeze = new Lazy<Task<string>>(FreezeAsync);
-        var uses = new ConcurrentQueue<(string Call, string Key)>();
+        var keys = new ConcurrentQueue<string>();
         await using var proxy = await StartProxyAsync(async request =>
         {
-            var call = request.Path.Value!.Split('/')[^1];
-            if (call is not ("start" or "collect"))
+            if (!request.Path.Value!.EndsWith("/start", StringComparison.Ordinal))
                 return;
-            uses.Enqueue((call, request.Headers["Idempotency-Key"].ToString()));
+            keys.Enqueue(request.Headers["Idempotency-Key"].ToString());
             await freeze.Value;
         });
         var url = ("APPROVALS_URL", proxy.Urls.Single());
@@ -61,17 +60,26 @@ public sealed class ShellStartTests : IAsyncLifetime
         await LiftOnceReportedAsync(run, await freeze.Value);
 
         (await service.GetAsync(id)).GetProperty("collectedAt").GetString().ShouldNotBeNull();
-        uses.Select(use => use.Key).Distinct(StringComparer.Ordinal).ShouldHaveSingleItem();
-        uses.Any(use => use.Call == "collect").ShouldBe(version == Older);
+        keys.Distinct(StringComparer.Ordinal).ShouldHaveSingleItem();
     }
 
-    [Theory]
-    [InlineData(Current)]
-    [InlineData("0.6.0")]
-    [InlineData(Older)]
-    public async Task Replay_of_a_used_approval_waits_for_the_end_of_a_freeze(string version)
+    [Fact]
+    public Task Script_refuses_an_older_server() => LiveService.WithReleasedAsync(ReleasedServer.Of("0.6.0"), async older =>
     {
-        await StartServerAsync(version);
+        foreach (var variable in (string[])["APPROVAL_KEY", "APPROVAL_RUN_KEY"])
+        {
+            await using var run = Sample.Start(older, "sh", ["shell/approved.sh", "Deploy 4711", "echo", Action], (variable, variable));
+
+            (await run.ExitAsync()).ShouldBe(1, run.Output);
+            run.Output.ShouldContain("The server is older than version 0.7.0");
+            run.Output.ShouldNotContain(Action);
+        }
+    });
+
+    [Fact]
+    public async Task Replay_of_a_used_approval_waits_for_the_end_of_a_freeze()
+    {
+        await StartServerAsync(Current);
         var key = ("APPROVAL_KEY", "deploy-4711");
         await using var first = StartScript(key);
         var id = (await first.AskedAsync())[0];
@@ -88,12 +96,10 @@ public sealed class ShellStartTests : IAsyncLifetime
         await LiftOnceReportedAsync(replay, freeze);
     }
 
-    [Theory]
-    [InlineData(Current)]
-    [InlineData(Older)]
-    public async Task Withdrawn_request_is_not_resumed(string version)
+    [Fact]
+    public async Task Withdrawn_request_is_not_resumed()
     {
-        await StartServerAsync(version);
+        await StartServerAsync(Current);
         var agents = new ConcurrentQueue<string>();
         await using var proxy = await StartProxyAsync(request =>
         {
@@ -110,8 +116,7 @@ public sealed class ShellStartTests : IAsyncLifetime
         (await again.AskedAsync())[0].ShouldNotBe(id);
         var release = typeof(ApprovalsClient).Assembly.GetName().Version!.ToString(3);
         agents.Distinct(StringComparer.Ordinal).ShouldBe(["approvals-shell/" + release]);
-        if (version == Current)
-            (await service.GetAsync(id)).GetProperty("decision").GetProperty("reasonCode").GetString().ShouldBe("withdrawn");
+        (await service.GetAsync(id)).GetProperty("decision").GetProperty("reasonCode").GetString().ShouldBe("withdrawn");
     }
 
     [Fact]
@@ -153,7 +158,7 @@ public sealed class ShellStartTests : IAsyncLifetime
 
     private Task StartServerAsync(string version)
     {
-        service = version == Current ? new LiveService() : new LiveService { HostAssembly = ReleasedServer.Of(version) };
+        service = version == Current ? new LiveService() : new LiveService { HostAssembly = ReleasedServer.Previous };
         return service.InitializeAsync();
     }
 

@@ -52,36 +52,19 @@ public sealed class TypeScriptPackageTests(LiveService service)
 
     [Fact]
     [Trait("Tier", "System")]
-    public async Task Both_clients_start_with_a_server_of_version_0_5()
+    public async Task Both_clients_work_with_the_previous_server()
     {
         await TypeScriptPackage.SamplesCompiledAsync();
-        var older = new LiveService { HostAssembly = ReleasedServer.Of("0.5.0") };
-        try
-        {
-            await older.InitializeAsync();
-            await RunTestsAsync(older, ["tests/start.test.js", "tests/replay.test.js", "tests/" + SingleFile], ("OLDER_SERVER", "true"));
-        }
-        finally
-        {
-            await older.DisposeAsync();
-        }
+        string[] files = ["tests/start.test.js", "tests/replay.test.js", "tests/source.test.js", "tests/" + SingleFile];
+        await LiveService.WithReleasedAsync(ReleasedServer.Previous, server => RunTestsAsync(server, files));
     }
 
     [Fact]
     [Trait("Tier", "System")]
-    public async Task Gates_that_keep_their_approval_work_with_a_server_of_version_0_6()
+    public async Task Both_clients_refuse_an_older_server()
     {
-        await TypeScriptPackage.BuiltAsync();
-        var older = new LiveService { HostAssembly = ReleasedServer.Of("0.6.0") };
-        try
-        {
-            await older.InitializeAsync();
-            await RunTestsAsync(older, ["tests/replay.test.js", "tests/source.test.js"], ("OLDER_SERVER", "true"));
-        }
-        finally
-        {
-            await older.DisposeAsync();
-        }
+        await TypeScriptPackage.SamplesCompiledAsync();
+        await LiveService.WithReleasedAsync(ReleasedServer.Of("0.6.0"), server => RunTestsAsync(server, ["tests/old-server.js"]));
     }
 
     private async Task RunTestsAsync(IEnumerable<string> files)
@@ -91,14 +74,13 @@ public sealed class TypeScriptPackageTests(LiveService service)
         await RunTestsAsync(service, files);
     }
 
-    private static async Task RunTestsAsync(LiveService server, IEnumerable<string> files, params (string Name, string Value)[] settings)
+    private static async Task RunTestsAsync(LiveService server, IEnumerable<string> files)
     {
         (string Name, string Value)[] environment =
         [
             ("APPROVER_TOKEN", Tokens.Create("ann@example.com", ["approver"], ["ops"])),
             ("AUDITOR_TOKEN", Tokens.Create("aud@example.com", ["auditor"], [])),
             ("OPERATOR_TOKEN", Tokens.Create("root@example.com", ["operator"], [])),
-            .. settings,
         ];
         await using var tests = Sample.StartIn(
             TypeScriptPackage.Folder, server, "node", ["--test", "--test-concurrency=2", .. files], environment);

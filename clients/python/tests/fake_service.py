@@ -5,6 +5,8 @@ import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any, Callable, Dict, List, NamedTuple, Optional
 
+_APPROVALS = "/api/approvals"
+
 
 class Request(NamedTuple):
     method: str
@@ -78,6 +80,11 @@ class FakeService:
         ).start()
 
     @property
+    def create_keys(self) -> List[str]:
+        creates = [one for one in self.requests if one.path == _APPROVALS]
+        return [one.key for one in creates]
+
+    @property
     def keys(self) -> List[str]:
         """The idempotency key of each POST request."""
         return [one.key for one in self.requests if one.method == "POST"]
@@ -102,8 +109,12 @@ def approval(status: str = "approved", **fields: Any) -> Dict[str, Any]:
         "status": status,
         "effectiveStatus": status,
         "decision": decision,
+        "attempts": 0,
         **fields,
     }
+
+
+STARTED = Reply(200, approval(), {"Approval-Status": "approved"})
 
 
 def problem(status: int, code: str, **headers: str) -> Reply:

@@ -18,7 +18,7 @@ from approvals import (
     gate,
 )
 
-from .fake_service import FakeService, Reply, Request, approval, problem
+from .fake_service import STARTED, FakeService, Reply, approval, problem
 from .test_client import in_turn, without_pauses
 from .test_service import OPS, Service, people, setUpModule
 
@@ -100,7 +100,7 @@ class Check(Service):
         pauses = without_pauses(self, "_start_loop")
         hold = {"kind": "freeze", "reason": "Incident", "until": None}
         frozen = Reply(200, approval(startHold=hold))
-        answers = in_turn(frozen, frozen, frozen, Reply(200, approval()))
+        answers = in_turn(frozen, frozen, problem(408, "frozen"), STARTED)
         with FakeService(answers) as service:
             own = Gate(ApprovalsClient(service.url))
             with self.assertRaisesRegex(NotApproved, "freeze: Incident"):
@@ -108,27 +108,12 @@ class Check(Service):
             self.assertIsNone(own.ask("Deploy", step="retry").start_hold)
         self.assertEqual(len(pauses), 1)
 
-    def test_older_server_is_asked_at_the_gate(self) -> None:
-        older = approval()
-        del older["effectiveStatus"]
-        at_gate = in_turn(Reply(200, older), problem(410, "expired"))
-
-        def answer(request: Request) -> Any:
-            is_gate = request.path == "/api/approvals/4711/gate"
-            return at_gate(request) if is_gate else Reply(200, older)
-
-        with FakeService(answer) as service:
-            client = ApprovalsClient(service.url)
-            self.assertEqual(client.check("4711").effective_status, "approved")
-            with self.assertRaisesRegex(NotApproved, "has expired"):
-                client.check("4711")
-
-    def test_ask_waits_for_the_server_at_the_check(self) -> None:
+    def test_ask_waits_for_the_server_at_the_start(self) -> None:
         without_pauses(self, "_calls")
         without_pauses(self, "_waits")
         without_pauses(self, "_start_loop")
         outage = [None] * 20
-        revoked = Reply(200, approval(effectiveStatus="revoked"))
+        revoked = problem(410, "revoked")
         answers = in_turn(Reply(201, approval()), *outage, revoked)
         with mock.patch("approvals._start_loop.report_outage") as report:
             with FakeService(answers) as service:

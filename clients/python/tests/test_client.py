@@ -18,6 +18,7 @@ from approvals import (
 from approvals._json import hash_of
 
 from .fake_service import (
+    STARTED,
     FakeService,
     Reply,
     Request,
@@ -301,8 +302,9 @@ class Questions(unittest.TestCase):
             "replaced by 4712": {"supersededBy": "4712"},
         }
         for reason, decision in cases.items():
-            reply = Reply(201, approval("rejected", decision=decision))
-            with FakeService(in_turn(reply)) as service:
+            request = approval("rejected", decision=decision)
+            refusal = Reply(409, {"code": "not-approved", "approval": request})
+            with FakeService(in_turn(Reply(201, request), refusal)) as service:
                 gate = Gate(ApprovalsClient(service.url))
                 with self.assertRaises(Rejected) as rejected:
                     gate.ask("Deploy")
@@ -314,45 +316,32 @@ class Questions(unittest.TestCase):
         self,
     ) -> None:
         answers = in_turn(
-            Reply(201, approval("pending")),
-            problem(410, "expired"),
-            Reply(200, approval(effectiveStatus="expired")),
+            Reply(201, approval("pending")), problem(410, "expired")
         )
         with FakeService(answers) as service:
             gate = Gate(ApprovalsClient(service.url))
             with self.assertRaises(ApprovalsException) as expired:
                 gate.ask("Deploy", idempotency_key="build")
         self.assertEqual(expired.exception.code, "expired")
-        self.assertEqual(service.keys, ["build"])
+        self.assertEqual(service.create_keys, ["build"])
 
     def test_second_gate_of_a_process_asks_for_itself(self) -> None:
-        with FakeService(in_turn(Reply(201, approval()))) as service:
+        with FakeService(in_turn(STARTED)) as service:
             for _ in range(2):
                 Gate(ApprovalsClient(service.url)).ask("Deploy", step="one")
-        self.assertEqual(len(set(service.keys)), 2)
+        self.assertEqual(len(set(service.create_keys)), 2)
 
     def test_question_survives_an_outage(self) -> None:
         away = problem(503, "unavailable", Retry_After="120")
-        answers = in_turn(away, away, Reply(201, approval()))
+        answers = in_turn(away, away, Reply(201, approval()), STARTED)
         with FakeService(answers) as service:
             gate = Gate(ApprovalsClient(service.url))
             pauses = without_pauses(self, "_gate")
             with self.assertLogs("approvals", "WARNING") as logs:
                 gate.ask("Deploy")
         self.assertGreaterEqual(pauses[0], 120)
-        self.assertEqual(len(set(service.keys)), 1)
+        self.assertEqual(len(set(service.create_keys)), 1)
         self.assertEqual(len(logs.output), 1)
-
-    def test_withdrawn_question_of_the_same_step_is_no_answer(self) -> None:
-        ended = {"reason": "The program that asked has ended."}
-        answers = in_turn(
-            Reply(200, approval("cancelled", decision=ended)),
-            Reply(201, approval()),
-        )
-        with FakeService(answers) as service:
-            gate = Gate(ApprovalsClient(service.url))
-            gate.ask("Deploy", idempotency_key="build")
-        self.assertEqual(service.keys[-1], "build+")
 
     def test_wait_goes_on_where_a_proxy_answers_with_its_page(self) -> None:
         def answer(request: Request) -> Reply:

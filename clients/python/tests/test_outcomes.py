@@ -14,7 +14,7 @@ class Outcomes(Service):
         self.in_background(
             lambda: gate.client.cancel(asked(self.title)[0].id, "Not needed.")
         )
-        # Released programs catch a cancellation as Rejected.
+        # Programs catch a cancellation as Rejected.
         with self.assertRaises(Rejected) as raised:
             gate.approved(self.title, approvers=OPS)(self.fail)()
         self.assertEqual(raised.exception.reason, "Not needed.")

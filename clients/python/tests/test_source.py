@@ -70,7 +70,7 @@ class Checkout(unittest.TestCase):
         self.fail(log)
 
 
-class AnyServer(Checkout):
+class Sources(Checkout):
     def test_job_with_a_checkout_asks_and_resumes(self) -> None:
         first, _ = self.ask(APPROVALS_JOB_KEY=self.group)
         self.assertEqual(first.status, "pending")
@@ -79,8 +79,6 @@ class AnyServer(Checkout):
         again, _ = self.ask(APPROVALS_JOB_KEY=self.group)
         self.assertEqual(again.id, first.id)
 
-
-class Sources(Checkout):
     def test_late_job_warns_and_keeps_the_newest_request(self) -> None:
         newest, log = self.ask()
         self.assertNotIn("Warning", log)

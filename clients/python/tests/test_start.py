@@ -1,7 +1,7 @@
 """The start loop against a real server.
 
-OPERATOR_TOKEN is an operator's token. PythonClientTests also runs the class
-`AnyServer` against server 0.5.0, which has no `start`.
+OPERATOR_TOKEN is an operator's token. PythonClientTests also runs these tests
+against the server of the previous release.
 """
 
 import asyncio
@@ -98,7 +98,7 @@ class Starts(Service):
         self.assertEqual(len(reports), 1, reports)
 
 
-class AnyServer(Starts):
+class StartCalls(Starts):
     def test_start_waits_for_the_vote_and_uses_the_approval(self) -> None:
         id = self.pending()
         self.decide()
@@ -228,7 +228,7 @@ class AnyServer(Starts):
         self.assertIsNone(approval.collected_at)
 
 
-class CurrentServer(Starts):
+class StartRecords(Starts):
     def test_start_is_in_the_audit_log_once(self) -> None:
         id = self.approved()
         for _ in range(2):

@@ -1,4 +1,4 @@
-"""What the start loop does with responses of proxies and of mixed clusters."""
+"""What the start loop does with responses of proxies."""
 
 import pathlib
 import runpy
@@ -8,11 +8,17 @@ from unittest import mock
 
 from approvals import ApprovalsClient, Gate, NotApproved
 
-from .fake_service import FakeService, Reply, Request, approval, problem
+from .fake_service import (
+    STARTED,
+    FakeService,
+    Reply,
+    Request,
+    approval,
+    problem,
+)
 from .test_client import in_turn, without_pauses
 
 ROOT = pathlib.Path(__file__).parents[3]
-STARTED = Reply(200, approval(), {"Approval-Status": "approved"})
 
 
 def serving(*starts: Optional[Reply]) -> FakeService:
@@ -68,16 +74,8 @@ class Package(unittest.TestCase):
         self.assertEqual(len(service.keys), 21)
         self.assertEqual(len(set(service.keys)), 1)
 
-    def test_older_node_is_not_remembered(self) -> None:
-        with serving(Reply(404), STARTED) as service:
-            client = self.client(service)
-            for _ in range(2):
-                client.start("4711", "run")
-        self.assertEqual(posted(service), ["start", "collect", "start"])
-        self.assertEqual(service.keys, ["run"] * 3)
-
-    def test_missing_request_is_not_taken_for_an_older_node(self) -> None:
-        with serving(problem(404, "not-found")) as service:
+    def test_server_without_the_route_fails_the_start(self) -> None:
+        with serving(Reply(404)) as service:
             with self.assertRaises(self.refusal):
                 self.client(service).start("4711")
         self.assertEqual(posted(service), ["start"])
@@ -103,48 +101,15 @@ class SingleFile(Package):
         return self.sample["Approvals"](service.url, "ak_key")
 
 
-class OlderNodes(unittest.TestCase):
-    """A current node creates the request, and an older one gets the start."""
-
-    REFUSALS = (
-        Reply(404),
-        Reply(400, {"code": "invalid-request", "errors": {"claim": ["No."]}}),
-    )
-
-    def starts(self, refusal: Reply, **fields: Any) -> List[Any]:
-        """Returns the bodies of the starts that a named step sends."""
-
-        def answer(request: Request) -> Reply:
-            if not request.path.endswith("/start"):
-                return Reply(200, approval(attempts=0, **fields))
-            return refusal if request.body else STARTED
-
-        with FakeService(answer) as service:
-            Gate(ApprovalsClient(service.url)).ask("Deploy", step=1, **fields)
-        return [one.body for one in service.requests if "start" in one.path]
-
-    def test_named_step_claims_nothing_outside_a_group(self) -> None:
-        for refusal in self.REFUSALS:
-            self.assertEqual(self.starts(refusal), [{"claim": False}])
-
-    def test_named_step_records_its_order_with_a_claim(self) -> None:
-        for refusal in self.REFUSALS:
-            bodies = self.starts(refusal, concurrency="shop")
-            self.assertEqual(bodies, [{"claim": False}, None])
-
-    def test_other_invalid_start_is_a_refusal(self) -> None:
-        with self.assertRaises(NotApproved):
-            self.starts(problem(400, "invalid-request"))
-
-
 class Withdrawals(unittest.TestCase):
     def test_reason_code_decides_and_not_the_reason(self) -> None:
         decision = {"reasonCode": "withdrawn", "reason": "Stopped."}
         answers = in_turn(
             Reply(200, approval("cancelled", decision=decision)),
             Reply(201, approval()),
+            STARTED,
         )
         with FakeService(answers) as service:
             gate = Gate(ApprovalsClient(service.url))
             gate.ask("Deploy", idempotency_key="build")
-        self.assertEqual(service.keys, ["build", "build+"])
+        self.assertEqual(service.create_keys, ["build", "build+"])

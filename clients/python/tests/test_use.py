@@ -138,7 +138,7 @@ class Uses(Service):
 
 
 class CollectAfterAsk(Service):
-    """Programs written for version 0.3.0 collect for themselves."""
+    """A program can collect the approval that its gate has used."""
 
     def ask_in_ci(self) -> str:
         self.decide()

@@ -1,11 +1,11 @@
-import type { Approval, EffectiveStatus, Hold } from "./contracts.js";
+import type { Approval, Hold } from "./contracts.js";
 import { ApprovalsError, Rejected } from "./errors.js";
 import type { Exchange } from "./exchange.js";
 
 /** Asks the server whether an approved action may run now. Returns the approval at `path`, or throws `NotApproved`. */
 export async function check(exchange: Exchange, path: string, signal: AbortSignal | undefined): Promise<Approval> {
-  const approval = await read(exchange, path, signal);
-  approval.effectiveStatus ??= await statusAtGate(exchange, path, approval, signal);
+  const approval = await exchange.repeat<Approval | null>({ path, signal });
+  if (!approval) throw new ApprovalsError("The server returned an empty response instead of the approval.");
   if (approval.startHold) throw unusable(approval, `is on hold ${describeHold(approval.startHold)}`, 409, "frozen");
   switch (approval.effectiveStatus) {
     case "approved":
@@ -44,23 +44,6 @@ export function describeRejection({ status, hold, deadline }: Approval): string 
   if (hold.until && Date.parse(hold.until) < Date.parse(deadline)) return "";
   const remedy = hold.kind === "freeze" ? ", unless an operator lifts the freeze or exempts the request" : "";
   return `The request has its approvals, but will be rejected at ${deadline}${remedy}. `;
-}
-
-/** Servers before 0.3.0 report expiry and revocation only at `/gate`. */
-async function statusAtGate(exchange: Exchange, path: string, approval: Approval, signal?: AbortSignal): Promise<EffectiveStatus> {
-  if (approval.status !== "approved") return approval.status;
-  try {
-    return (await read(exchange, `${path}/gate`, signal)).status;
-  } catch (failure) {
-    if (!(failure instanceof ApprovalsError) || failure.code !== "expired") throw failure;
-    return approval.revoked ? "revoked" : "expired";
-  }
-}
-
-async function read(exchange: Exchange, path: string, signal: AbortSignal | undefined): Promise<Approval> {
-  const approval = await exchange.repeat<Approval | null>({ path, signal });
-  if (!approval) throw new ApprovalsError("The server returned an empty response instead of the approval.");
-  return approval;
 }
 
 function revocationOf({ revoked }: Approval): string {

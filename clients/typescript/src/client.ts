@@ -9,7 +9,6 @@ import { enclosingIds } from "./enclosing.js";
 import { ApprovalsError } from "./errors.js";
 import { type ApprovalsClientOptions, Exchange, newKey } from "./exchange.js";
 import { keyFor } from "./handover.js";
-import { withdrawalReason } from "./older-servers.js";
 import { checkedId, pathOf } from "./paths.js";
 import type { KeySet } from "./receipt.js";
 import { StartLoop } from "./start-loop.js";
@@ -27,7 +26,7 @@ export interface StartOptions {
   idempotencyKey?: string | undefined;
   /** If true, newer runs of the request's concurrency group wait until you call `reportResult`. Report even if the action fails. */
   reportsResult?: boolean | undefined;
-  /** If false, the call throws instead of waiting, with an `ApprovalsError` whose `canRetry` is true. Needs server 0.6.0. */
+  /** If false, the call throws instead of waiting, with an `ApprovalsError` whose `canRetry` is true. */
   wait?: boolean | undefined;
   /** Ends the wait. The request stays open. */
   signal?: AbortSignal | undefined;
@@ -130,7 +129,6 @@ export class ApprovalsClient {
   }
 
   reject(id: string, reason: string, vote: RejectOptions = {}): Promise<Approval> {
-    // Servers before 0.7.0 refuse the field, even if it is false.
     const changesRequested = vote.changesRequested || vote.suggestion ? true : undefined;
     return this.change("POST", id, "/reject", { ...vote, reason, changesRequested });
   }
@@ -156,7 +154,7 @@ export class ApprovalsClient {
 
   /** Cancels a request because the process that waits for it is exiting. */
   [withdraw](id: string): Promise<Approval> {
-    const body = canonical({ reason: withdrawalReason });
+    const body = canonical({ reason: "The program that asked has ended." });
     return this.exchange.repeat({ method: "POST", path: pathOf(id, "/cancel"), body, key: newKey(), reasonCode: "withdrawn" });
   }
 

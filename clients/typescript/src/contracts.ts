@@ -95,15 +95,15 @@ export interface CreateApproval {
   priority?: Priority | undefined;
   /** The person who started the run, as `user:NAME`. They do not vote. */
   initiator?: Principal | undefined;
-  /** Up to ten more `user:` names that cannot vote, such as the user who started a re-run. Needs server version 0.5.0. */
+  /** Up to ten more `user:` names that cannot vote, such as the user who started a re-run. */
   alsoStartedBy?: readonly Principal[] | undefined;
   /** A newer request with the same text replaces a pending one. */
   concurrency?: string | undefined;
-  /** The commits that ship. Approvers are warned if they go back in the concurrency group. Needs server 0.7.0. */
+  /** The commits that ship. Approvers are warned if they go back in the concurrency group. */
   source?: Source | undefined;
   /** How long an approval counts; absent: for ever. */
   validForMs?: number | null | undefined;
-  /** The start time, with an offset, such as `date.toISOString()`. Needs server 0.5.0. */
+  /** The start time, with an offset, such as `date.toISOString()`. */
   notBefore?: string | undefined;
   highlights?: readonly Highlight[] | undefined;
   link?: string | undefined;
@@ -156,7 +156,7 @@ export interface Decision {
   reason: string | null;
   /**
    * `changes-requested`: an approver asks for a changed request. `frozen`: rejected because of a hold. `withdrawn`: cancelled by the
-   * client that waited. Servers before 0.6.0 omit it.
+   * client that waited.
    */
   reasonCode?: ReasonCode | null;
   /** The values that an approver suggests. They are not approved. To use them, create a new request. */
@@ -235,7 +235,7 @@ export interface Approval {
   revision: number;
   /** The decision, which never changes. Call `start` before acting. */
   status: ApprovalStatus;
-  /** What held when the server responded. Servers before 0.3.0 omit it. */
+  /** What held when the server responded. */
   effectiveStatus?: EffectiveStatus;
   title: string;
   description: string | null;
@@ -244,13 +244,13 @@ export interface Approval {
   policy: { name: string; version: number } | null;
   requester: Principal;
   initiator: Principal | null;
-  /** Other names that cannot vote. Servers before 0.5.0 omit it. */
+  /** Other names that cannot vote. */
   alsoStartedBy?: Principal[];
-  /** null unless a service's request names starters. Servers before 0.5.0 omit it. */
+  /** null unless a service's request names starters. */
   starters?: Starters | null;
-  /** null unless the requester authenticated with a workload token. Servers before 0.3.0 omit it. */
+  /** null unless the requester authenticated with a workload token. */
   workload?: Workload | null;
-  /** Omitted if the requester reported none, and before server 0.7.0. */
+  /** Omitted if the requester reported none. */
   source?: Source | null;
   approvers: Principal[];
   stages: Stage[];
@@ -263,22 +263,21 @@ export interface Approval {
   decision: Decision | null;
   /** Until when an approval counts; null: for ever. */
   validUntil: string | null;
-  /** When the requester started the action. Servers before 0.4.0 omit it. */
+  /** When the requester started the action. */
   collectedAt?: string | null;
   /** When an incomplete restore may have lost the use or revocation of this approval. Omitted if there was none. */
   restoredAt?: string;
   /** While the request is pending, the values that an approving vote has fixed. */
   fixedInputs?: Record<string, unknown>;
-  /** Servers before 0.5.0 omit it. */
   hold?: Hold | null;
   /** Present only while a freeze keeps anything from starting under this approval, even after its use. */
   startHold?: Hold;
   notBefore?: string | null;
   /** Present only if the approval was revoked. `status` stays `approved`. */
   revoked?: { by: Principal; reason: string | null; reasonCode?: ReasonCode; at: string };
-  /** The latest result; null until the requester calls `reportResult`. Servers before 0.3.0 omit it. */
+  /** The latest result; null until the requester calls `reportResult`. */
   result?: ReportedResult | null;
-  /** How many attempts have started. Servers before 0.7.0 omit it. */
+  /** How many attempts have started. */
   attempts?: number;
   /** True if another attempt has started since `result`. */
   retrying?: boolean;
@@ -301,7 +300,7 @@ export interface Approval {
   /** Omitted if there are no conditional stages, and in lists. */
   routing?: StageRouting[];
   skippedStages?: SkippedStage[];
-  /** The reasons of the rejection rules that could not be evaluated. Missing before server 0.3.0. */
+  /** The reasons of the rejection rules that could not be evaluated. */
   unchecked?: string[];
   requireMinRejections: number;
   allowSelfApproval: boolean;
@@ -346,7 +345,6 @@ export interface Preview {
   policy: Approval["policy"];
   routing?: StageRouting[];
   skippedStages?: SkippedStage[];
-  /** Missing before server 0.3.0. */
   unchecked?: string[];
   starters?: Starters;
 }
@@ -449,9 +447,8 @@ export interface PendingQuery {
 
 export interface HistoryQuery {
   status?: ApprovalStatus | undefined;
-  /** Requires server 0.3.0 or later. */
   effectiveStatus?: EffectiveStatus | undefined;
-  /** True for only automatic approvals, and false for all other requests. Requires server 0.6.0 or later. */
+  /** True for only automatic approvals, and false for all other requests. */
   automatic?: boolean | undefined;
   /** RFC 3339, inclusive. */
   from?: string | undefined;
@@ -466,7 +463,7 @@ export interface HistoryQuery {
 }
 
 export interface StatisticsQuery extends Pick<HistoryQuery, "from" | "to" | "automatic"> {
-  /** The name of a policy. Requires server 0.6.0 or later. */
+  /** The name of a policy. */
   policy?: string | undefined;
 }
 
@@ -479,7 +476,7 @@ export interface Durations {
 /** Figures about the requests that were created in a period. */
 export interface Statistics {
   total: number;
-  /** The number of revoked approvals. Servers before 0.3.0 omit it. */
+  /** The number of revoked approvals. */
   revoked?: number;
   byOutcome: Record<string, number>;
   byCause: Record<string, number>;
@@ -488,7 +485,6 @@ export interface Statistics {
   escalationRate: number;
   activeApprovers: number;
   perWorkflow: Record<string, unknown>[];
-  /** Servers before 0.6.0 omit it. */
   perPolicy?: Record<string, unknown>[];
   perApprover: Record<string, unknown>[];
 }

@@ -2,6 +2,7 @@ import { certificateError, ignoredProxyError, isFailureToConnect, tooLargeError 
 import type { Problem } from "./contracts.js";
 import { ApprovalsError, ProxyError, TokenError } from "./errors.js";
 import { environment } from "./step.js";
+import { requireSupportedServer } from "./supported-server.js";
 import { Backoff, pause, Slots, within } from "./timing.js";
 import { sourceFromEnvironment, type TokenSource } from "./tokens.js";
 import { version } from "./version.js";
@@ -125,6 +126,7 @@ export class Exchange {
       if (!text) return { status, headers, body: null };
       const body = type.startsWith("application/jose") ? text : parse(text);
       if (body) {
+        requireSupportedServer(body);
         this.hasResponded = true;
         return { status, headers, body: body as T };
       }
@@ -134,6 +136,7 @@ export class Exchange {
     // A proxy that wants somebody to sign in, or to know about maintenance, answers with its page, or leads there. Browsers hide where to.
     if (answer.status < 400) throw new ProxyError(this.url);
     const failure = refusal(answer, type.includes("json") ? (parse(text) as Problem | null) : null);
+    requireSupportedServer(failure.problem);
     if (failure.problem?.code) this.hasResponded = true;
     const source = this.tokenSource();
     throw source && answer.status === 401 ? new TokenError(failure.message, failure.problem, source.recordFault()) : failure;
@@ -200,15 +203,12 @@ export class Exchange {
     if (token) headers["Authorization"] = `Bearer ${token}`;
     if (call.key) headers["Idempotency-Key"] = call.key;
     if (call.body !== undefined) headers["Content-Type"] = "application/json";
+    if (call.reasonCode) headers["Approval-Reason-Code"] = call.reasonCode;
+    if (call.knownVersion) headers["Approval-Known-Version"] = String(call.knownVersion);
+    if (call.enclosing?.length) headers["Enclosing-Approvals"] = call.enclosing.join(", ");
+    if (call.attempt) headers["Approval-Attempt"] = String(call.attempt);
     // A browser fails a cross-origin call that has a header which the server has not allowed.
-    if (!isBrowser()) {
-      headers["User-Agent"] = `approvals-typescript/${version}`;
-      if (call.reasonCode) headers["Approval-Reason-Code"] = call.reasonCode;
-      // In a browser, the server's CORS policy would refuse this header.
-      if (call.knownVersion && "process" in globalThis) headers["Approval-Known-Version"] = String(call.knownVersion);
-      if (call.enclosing?.length) headers["Enclosing-Approvals"] = call.enclosing.join(", ");
-      if (call.attempt) headers["Approval-Attempt"] = String(call.attempt);
-    }
+    if (!isBrowser()) headers["User-Agent"] = `approvals-typescript/${version}`;
     // Redirects are not followed, because the token would be lost on the way, and the service would call a valid one absent.
     return { url: this.url + call.path, init: { method: call.method ?? "GET", headers, body: call.body ?? null, redirect: "manual" } };
   }

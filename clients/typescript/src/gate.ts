@@ -8,7 +8,6 @@ import { type ApprovalsClientOptions, newKey } from "./exchange.js";
 import { withdrawnAtExit } from "./exit.js";
 import { offer } from "./handover.js";
 import { isMethod, withStateNote } from "./hidden-state.js";
-import { isUncodedWithdrawal } from "./older-servers.js";
 import { isGeneratorFunction, runAndReport } from "./report.js";
 import { createWithSource, warnIfGoingBack } from "./source.js";
 import { RunStarters } from "./starters.js";
@@ -172,7 +171,7 @@ export class Gate {
       delete asking.asked;
       const asked = await this.createOrRenew(asking);
       asking.asked = asked;
-      if (asked.decision?.reasonCode === "withdrawn" || isUncodedWithdrawal(asked)) {
+      if (asked.decision?.reasonCode === "withdrawn") {
         // The same step asked before, and withdrew its question when it was stopped. That is no answer for this one.
         asking.key += "+";
         continue;
@@ -183,7 +182,7 @@ export class Gate {
         await loop.untilDecided(asked.id, signal, true);
       }
       if (asking.isLater) return loop.repeat(() => this.check(asked.id, signal), signal);
-      if (!asking.collects) return loop.runUnclaimed(asked, signal, asking.reportsResult);
+      if (!asking.collects) return loop.runUnclaimed(asked.id, signal, asking.reportsResult);
       try {
         const runKey = newKey();
         const approval = await loop.run(asked.id, runKey, signal, asking.reportsResult);
@@ -206,17 +205,10 @@ export class Gate {
     return this.create(asking, asking.signal);
   }
 
-  private async create({ request, key, isReusable, hasHiddenState }: Asking, signal?: AbortSignal): Promise<Approval> {
-    const send = (fields: CreateApproval) => this.starters.create(fields, key, (named, next) => createWithSource(named, (body) =>
+  private create({ request, key, isReusable, hasHiddenState }: Asking, signal?: AbortSignal): Promise<Approval> {
+    const fields = hasHiddenState ? withStateNote(request) : request;
+    return this.starters.create(fields, key, (named, next) => createWithSource(named, (body) =>
       isReusable ? this.client.createUntilCollected(body, next, signal) : this.client.create(body, next, signal)));
-    if (!hasHiddenState) return send(request);
-    try {
-      return await send(withStateNote(request));
-    } catch (failure) {
-      // A client before 0.7.0 has created this step's request, without the note.
-      if (!(failure instanceof ApprovalsError) || failure.code !== "idempotency-key-reused") throw failure;
-      return send(request);
-    }
   }
 
   private decideOrWithdraw(asking: Asking, isExplicit: boolean): Promise<Approval> {

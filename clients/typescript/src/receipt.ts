@@ -24,7 +24,7 @@ interface ReceiptContent {
   inputs?: Record<string, unknown>;
   requester: Principal | null;
   initiator: Principal | null;
-  /** null unless the requester authenticated with a workload token. Servers before 0.3.0 omit it. */
+  /** null unless the requester authenticated with a workload token. */
   workload?: Workload | null;
   workflowId: string | null;
   jobId: string | null;

@@ -53,8 +53,8 @@ async function report(client: ApprovalsClient, approval: Approval, result: Resul
   try {
     await (concurrency ? client[startLoop].repeat(send, AbortSignal.timeout(patienceInGroupMs)) : send());
   } catch (failure) {
-    // A later replay of the step has taken over. Servers before 0.3.0 store no result.
-    const isExpected = failure instanceof ApprovalsError && (failure.code === "already-reported" || failure.status === 404);
+    // A later replay of the step may have taken over.
+    const isExpected = failure instanceof ApprovalsError && failure.code === "already-reported";
     if (!isExpected) console.error(`The result of approval ${id} could not be reported: ${String(failure)}`);
   }
 }

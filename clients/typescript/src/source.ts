@@ -61,7 +61,6 @@ function isReportingJob(): boolean {
   return platforms.some(isSet) && !areFactsOff();
 }
 
-/** A server before 0.7.0 reports an unknown field. */
 function mayBeCausedBySource(refusal: unknown): boolean {
   if (!(refusal instanceof ApprovalsError)) return false;
   const namesSource = Object.keys(refusal.problem?.errors ?? {}).some((name) => name.split(".")[0] === "source");

@@ -3,8 +3,6 @@ import type { Approval } from "./contracts.js";
 import type { DecisionWaits } from "./decision-waits.js";
 import { ApprovalsError, type NotApproved, ProxyError, Rejected } from "./errors.js";
 import { type Exchange, newKey } from "./exchange.js";
-import { offer } from "./handover.js";
-import { claimOrCheck, collectAndCheck, isFromOlderNode, lacksStart, lacksUnclaimedStart } from "./older-servers.js";
 import { pathOf } from "./paths.js";
 import { Backoff, pause } from "./timing.js";
 import { WaitNotice } from "./wait-notice.js";
@@ -35,25 +33,9 @@ export class StartLoop {
   }
 
   /** Like `run` for a decided request, but does not use up the approval, so any process can repeat the call. */
-  runUnclaimed(asked: Approval, signal: AbortSignal | undefined, reportsResult: boolean): Promise<Approval> {
-    const { id, concurrency } = asked;
+  runUnclaimed(id: string, signal: AbortSignal | undefined, reportsResult: boolean): Promise<Approval> {
     const key = newKey();
-    const claim = async () => {
-      const approval = await this.attempt(id, key, signal, reportsResult);
-      offer(id, key);
-      return approval;
-    };
-    const onOlderNode = () => claimOrCheck(this.exchange, pathOf(id), concurrency ? claim : undefined, signal);
-    if (isFromOlderNode(asked)) return this.repeat(onOlderNode, signal);
-    return this.repeat(async () => {
-      try {
-        return await this.send(id, { claim: false, ...(reportsResult && { reportsResult }) }, key, signal);
-      } catch (failure) {
-        if (!(failure instanceof ApprovalsError)) throw failure;
-        if (lacksUnclaimedStart(failure)) return onOlderNode();
-        throw errorOf(failure);
-      }
-    }, signal);
+    return this.repeat(() => this.send(id, { claim: false, ...(reportsResult && { reportsResult }) }, key, signal), signal);
   }
 
   /** Waits for the decision, whatever it is, on the connections that all waits share. */
@@ -92,19 +74,15 @@ export class StartLoop {
   }
 
   /** Calls `start` once. The server does not hold the call open, because each waiting gate would then need a connection. */
-  async attempt(id: string, key: string, signal: AbortSignal | undefined, reportsResult = false): Promise<Approval> {
-    try {
-      return await this.send(id, reportsResult ? { reportsResult } : undefined, key, signal);
-    } catch (failure) {
-      if (!(failure instanceof ApprovalsError)) throw failure;
-      if (lacksStart(failure)) return collectAndCheck(this.exchange, pathOf(id), key, signal);
-      throw errorOf(failure);
-    }
+  attempt(id: string, key: string, signal: AbortSignal | undefined, reportsResult = false): Promise<Approval> {
+    return this.send(id, reportsResult ? { reportsResult } : undefined, key, signal);
   }
 
   private async send(id: string, options: object | undefined, key: string, signal: AbortSignal | undefined): Promise<Approval> {
     const call = { method: "POST", path: pathOf(id, "/start"), key, signal, ...(options && { body: JSON.stringify(options) }) } as const;
-    const { status, headers, body } = await this.exchange.inTurn<Approval>(call);
+    const { status, headers, body } = await this.exchange.inTurn<Approval>(call).catch((failure: unknown) => {
+      throw failure instanceof ApprovalsError ? errorOf(failure) : failure;
+    });
     const mayStart = status === 200 && headers.get("Approval-Status") === "approved";
     if (mayStart && body) return body;
     throw new ProxyError(this.exchange.url);

@@ -4,10 +4,7 @@ import { environment } from "./step.js";
 
 type Create = (request: CreateApproval, key: string) => Promise<Approval>;
 
-/**
- * A variable that identifies a CI platform, and those that name its starters. The first name is the initiator. A server before 0.5.0
- * accepts only one name, and gets the last.
- */
+/** A variable that identifies a CI platform, and those that name its starters. The first name is the initiator. */
 const platforms = {
   GITHUB_ACTIONS: ["GITHUB_ACTOR", "GITHUB_TRIGGERING_ACTOR"],
   GITLAB_CI: ["GITLAB_USER_EMAIL", "GITLAB_USER_LOGIN"],
@@ -77,8 +74,7 @@ export class RunStarters {
   }
 
   private add(request: CreateApproval, names: Principal[]): CreateApproval {
-    const initiator = this.acceptsOthers ? names[0] : names[names.length - 1];
-    return withStarters(request, this.acceptsInitiator ? initiator : undefined, this.acceptsOthers ? names : []);
+    return withStarters(request, this.acceptsInitiator ? names[0] : undefined, this.acceptsOthers ? names : []);
   }
 
   /** An error in a field that the caller has set is the caller's. */

@@ -67,9 +67,10 @@ test("No response, an empty response and an unknown status are refusals", async 
 
 test("A used approval starts nothing during a freeze", async (t) => {
   t.mock.method(Backoff.prototype, "next", () => 0);
-  const json = { id: "4711", title: "Deploy", status: "approved", effectiveStatus: "approved" };
-  const frozen = Array(3).fill({ json: { ...json, startHold: { kind: "freeze", reason: "Incident" } } });
-  const own = new Gate({ url: await serve(t, () => frozen.shift() ?? { json }) });
+  const json = { id: "4711", title: "Deploy", status: "approved", effectiveStatus: "approved", attempts: 0 };
+  const held = { json: { ...json, startHold: { kind: "freeze", reason: "Incident" } } };
+  const responses = [held, held, { status: 408, json: { code: "frozen", detail: "Incident" } }];
+  const own = new Gate({ url: await serve(t, () => responses.shift() ?? { json, headers: { "Approval-Status": "approved" } }) });
   assert.equal((await refusal(own.check("4711"))).code, "frozen");
   assert.equal((await own.ask("Deploy", { step: "retry" })).startHold, undefined);
 });
@@ -80,14 +81,6 @@ test("A hold that outlasts the deadline names the rejection", () => {
     describeRejection({ status, deadline, hold: { kind: "freeze", until, ready } });
   for (const until of ["2027-01-08T16:00:00Z", deadline, null]) assert.match(textOf(until), /will be rejected at 2027-01-04T18:00:00Z/);
   assert.deepEqual([textOf("2027-01-04T17:59:59Z"), textOf(null, false), textOf(null, true, "approved")], ["", "", ""]);
-});
-
-test("An older server is asked at the gate", async (t) => {
-  const older = { json: { id: "4711", title: "Deploy", status: "approved" } };
-  const atGate = [older, { status: 410, json: { code: "expired" } }];
-  const url = await serve(t, ({ path }) => (path === "/api/approvals/4711/gate" ? atGate.shift() : older));
-  assert.equal((await new Gate({ url }).check("4711")).effectiveStatus, "approved");
-  assert.equal((await refusal(new Gate({ url }).check("4711"))).code, "expired");
 });
 
 test("The receipt of a revoked approval does not approve, even on a clock that runs behind", async (t) => {

@@ -5,7 +5,8 @@ import { ApprovalsClient, Gate } from "approvals-client";
 import { Backoff } from "../dist/timing.js";
 import { serve } from "./service.js";
 
-const approved = { id: "4711", status: "approved", title: "Deploy", decision: { outcome: "approved", cause: "votes", reason: null } };
+const decision = { outcome: "approved", cause: "votes", reason: null };
+const approved = { id: "4711", status: "approved", title: "Deploy", attempts: 0, decision };
 
 const expired = (status) => ({ status, json: { status, code: "expired", detail: "The approval has expired." } });
 
@@ -98,8 +99,8 @@ test("A wait goes on after anything but a refusal", async (t) => {
 
 test("A key whose approval has expired creates a new request, and an expiry during the wait stops the call", async (t) => {
   const keys = [];
-  const url = await serve(t, ({ method, path, headers }) => {
-    if (method === "GET") return path.includes("/decision") ? expired(410) : { json: { ...approved, effectiveStatus: "expired" } };
+  const url = await serve(t, ({ path, headers }) => {
+    if (path !== "/api/approvals") return expired(410);
     keys.push(headers["idempotency-key"]);
     return keys.at(-1) === "build" ? expired(409) : { status: 201, json: { id: "4711", status: "pending" } };
   });

@@ -2,9 +2,6 @@
 import assert from "node:assert/strict";
 import { Backoff } from "../dist/timing.js";
 
-/** Whether the server is version 0.5.0, which has no `start`. */
-export const isOlderServer = Boolean(process.env.OLDER_SERVER);
-
 export async function operate(method, path, body) {
   const headers = { Authorization: `Bearer ${process.env.OPERATOR_TOKEN}`, "Content-Type": "application/json" };
   const answer = await globalThis.fetch(`${process.env.APPROVALS_URL}/api/${path}`, { method, headers, body: JSON.stringify(body) });

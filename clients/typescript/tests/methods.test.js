@@ -42,17 +42,14 @@ test("A bound function has the note, and a plain function has none", async () =>
   assert.equal(asked[1].description, null);
 });
 
-test("A method replays its named step, even if the request has no note", async () => {
-  for (const hasNote of [true, false]) {
-    const { asked, options } = approving({ idempotencyKey: crypto.randomUUID() });
-    const deployer = deployerFor("staging", options);
-    const { deploy } = deployer;
-    await (hasNote ? deployer.deploy({ build: 7 }) : deploy({ build: 7 }));
+test("A method replays its named step", async () => {
+  const { asked, options } = approving({ idempotencyKey: crypto.randomUUID() });
+  const deployer = deployerFor("staging", options);
+  await deployer.deploy({ build: 7 });
 
-    await deployer.deploy({ build: 7 });
+  await deployer.deploy({ build: 7 });
 
-    assert.equal(asked.length, 1);
-  }
+  assert.equal(asked.length, 1);
 });
 
 test("A function gets only the members of an argument that approvers saw", async () => {

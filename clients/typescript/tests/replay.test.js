@@ -1,8 +1,7 @@
-// Gates that do not use up their approval. These tests also run against versions 0.5.0 and 0.6.0, which cannot start without doing so.
+// Gates that do not use up their approval.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { gate } from "approvals-client";
-import { isOlderServer } from "./freezes.js";
 import { approver } from "./service.js";
 
 const approves = { approvers: ["group:ops"], onAsked: ({ id }) => approver.approve(id) };
@@ -14,7 +13,7 @@ for (const concurrency of [undefined, crypto.randomUUID()]) {
     const { id } = await gate.ask("Deploy", options);
 
     assert.equal((await gate.ask("Deploy", options)).id, id);
-    assert.equal(Boolean((await gate.client.get(id)).collectedAt), isOlderServer && Boolean(concurrency));
+    assert.equal((await gate.client.get(id)).collectedAt, null);
     await gate.client.collect(id);
     await assert.rejects(gate.client.collect(id), { code: "already-collected" });
     assert.equal((await gate.ask("Deploy", options)).id, id);

@@ -1,4 +1,4 @@
-// The `start` call of samples/typescript/approvals.ts. These tests also run against version 0.5.0.
+// The `start` call of samples/typescript/approvals.ts.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Approvals } from "../obj/compiled/typescript/approvals.js";

@@ -42,53 +42,51 @@ test("A job with a checkout asks, and the source is not a part of its key", asyn
   assert.equal((await ask(job)).id, first.id);
 });
 
-if (!process.env.OLDER_SERVER) {
-  test("A late job warns, and keeps the newest request", async (t) => {
-    const { ask, git, old, newest } = checkout(t);
-    const { id, source, log } = await ask();
-    assert.doesNotMatch(log, /Warning/);
-    assert.deepEqual([source.repository, source.ref], ["https://example.com/a/b", "main"]);
-    assert.deepEqual(source.commits.map((one) => [one.id, one.subject]), [[newest, `New and ${"😀".repeat(145)}…`], [old, "Old"]]);
-    git("checkout", "-q", old);
+test("A late job warns, and keeps the newest request", async (t) => {
+  const { ask, git, old, newest } = checkout(t);
+  const { id, source, log } = await ask();
+  assert.doesNotMatch(log, /Warning/);
+  assert.deepEqual([source.repository, source.ref], ["https://example.com/a/b", "main"]);
+  assert.deepEqual(source.commits.map((one) => [one.id, one.subject]), [[newest, `New and ${"😀".repeat(145)}…`], [old, "Old"]]);
+  git("checkout", "-q", old);
 
-    const late = await ask({ GITHUB_SHA: old, GITHUB_REF: "refs/tags/v1" });
+  const late = await ask({ GITHUB_SHA: old, GITHUB_REF: "refs/tags/v1" });
 
-    assert.equal(late.source.ref, "v1");
-    assert.match(late.log, /Warning: This request goes back/);
-    assert.equal((await gate.client.get(id)).status, "pending");
+  assert.equal(late.source.ref, "v1");
+  assert.match(late.log, /Warning: This request goes back/);
+  assert.equal((await gate.client.get(id)).status, "pending");
+});
+
+test("No source is added unless the rule applies", async (t) => {
+  const { ask } = checkout(t);
+  for (const variables of [{ CI: "" }, { APPROVAL_FACTS: "false" }, { GROUP: "" }, { PATH: "/nonexistent" }]) {
+    assert.equal((await ask(variables)).source, undefined, JSON.stringify(variables));
+  }
+});
+
+test("A given source takes precedence", async (t) => {
+  const commit = { id: "a".repeat(40), at: "2027-01-01T00:00:00Z" };
+  const { source } = await checkout(t).ask({ SOURCE: JSON.stringify({ commits: [commit] }) });
+  assert.equal(source.commits[0].id, commit.id);
+});
+
+test("Credentials never leave the job", async (t) => {
+  const { git, start } = checkout(t);
+  const sent = [];
+  const url = await serve(t, ({ body }) => {
+    sent.push(JSON.parse(body).source.repository);
+    return { status: 403, json: { code: "forbidden" } };
   });
-
-  test("No source is added unless the rule applies", async (t) => {
-    const { ask } = checkout(t);
-    for (const variables of [{ CI: "" }, { APPROVAL_FACTS: "false" }, { GROUP: "" }, { PATH: "/nonexistent" }]) {
-      assert.equal((await ask(variables)).source, undefined, JSON.stringify(variables));
-    }
-  });
-
-  test("A given source takes precedence", async (t) => {
-    const commit = { id: "a".repeat(40), at: "2027-01-01T00:00:00Z" };
-    const { source } = await checkout(t).ask({ SOURCE: JSON.stringify({ commits: [commit] }) });
-    assert.equal(source.commits[0].id, commit.id);
-  });
-
-  test("Credentials never leave the job", async (t) => {
-    const { git, start } = checkout(t);
-    const sent = [];
-    const url = await serve(t, ({ body }) => {
-      sent.push(JSON.parse(body).source.repository);
-      return { status: 403, json: { code: "forbidden" } };
-    });
-    const remotes = {
-      "https://token@example.com/a/b?key=1": "https://example.com/a/b",
-      "ssh://ci:pw@example.com:22/a/b": "ssh://example.com:22/a/b",
-      "git@example.com:a/b.git": "git@example.com:a/b.git",
-      "https://ci:p/w@example.com/a/b": null,
-      "/srv/git/b": null,
-    };
-    for (const remote of Object.keys(remotes)) {
-      git("remote", "set-url", "origin", remote);
-      await start({ APPROVALS_URL: url }).ended;
-    }
-    assert.deepEqual(sent, Object.values(remotes));
-  });
-}
+  const remotes = {
+    "https://token@example.com/a/b?key=1": "https://example.com/a/b",
+    "ssh://ci:pw@example.com:22/a/b": "ssh://example.com:22/a/b",
+    "git@example.com:a/b.git": "git@example.com:a/b.git",
+    "https://ci:p/w@example.com/a/b": null,
+    "/srv/git/b": null,
+  };
+  for (const remote of Object.keys(remotes)) {
+    git("remote", "set-url", "origin", remote);
+    await start({ APPROVALS_URL: url }).ended;
+  }
+  assert.deepEqual(sent, Object.values(remotes));
+});

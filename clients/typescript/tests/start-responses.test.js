@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { ApprovalsClient, Gate } from "approvals-client";
+import { ApprovalsClient } from "approvals-client";
 import { watchOutput } from "./freezes.js";
 import { serve } from "./service.js";
 
-const approval = { id: "4711", title: "Deploy", status: "approved", effectiveStatus: "approved" };
+const approval = { id: "4711", title: "Deploy", status: "approved", effectiveStatus: "approved", attempts: 1 };
 const go = { json: approval, headers: { "Approval-Status": "approved" } };
 const frozen = { status: 408, headers: { "Retry-After": "1" }, json: { code: "frozen", detail: "Incident 77" } };
 
@@ -50,28 +50,6 @@ for (const [name, response] of [["no response", null], ["a proxy's timeout", { s
     assert.equal(unknown.calls.length, 2);
     const known = await clientOf(t, frozen, ...Array(5).fill(response), go);
     await known.client.start("4711");
-  });
-}
-
-test("A fallback uses the same key, and the next attempt calls start again", async (t) => {
-  watchOutput(t);
-  const { client, calls } = await clientOf(t, { status: 404 }, { json: approval }, { ...frozen, status: 409 }, go);
-  await client.start("4711", { idempotencyKey: "run" });
-  const posts = calls.filter(({ method }) => method === "POST");
-  const described = posts.map(({ path, headers }) => `${path.split("/").at(-1)} ${headers["idempotency-key"]}`);
-  assert.deepEqual(described, ["start run", "collect run", "start run"]);
-});
-
-const refusesClaim = { status: 400, json: { code: "invalid-request", errors: { claim: ["Unknown member."] } } };
-for (const [version, refusal] of [["0.6.0", refusesClaim], ["0.5.0", { status: 404 }]]) {
-  test(`A gate only checks its approval if its start reaches a node of version ${version}`, async (t) => {
-    const calls = [];
-    const url = await serve(t, ({ method, path }) => {
-      calls.push(`${method} ${path.split("/").at(-1)}`);
-      return path.endsWith("/start") ? refusal : { json: { ...approval, attempts: 0 } };
-    });
-    await new Gate({ url, token: "t" }).ask("Deploy");
-    assert.deepEqual(calls, ["POST approvals", "POST start", "GET 4711"]);
   });
 }
 

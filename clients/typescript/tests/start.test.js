@@ -1,11 +1,10 @@
-// These tests also run against version 0.5.0, where the client collects and checks instead.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Annotation, interrupt, MemorySaver, START, StateGraph } from "@langchain/langgraph";
 import { Gate, gate, Rejected } from "approvals-client";
 import { runApproved } from "approvals-client/langgraph";
 import { frameworks } from "./frameworks.js";
-import { freeze, isOlderServer, newPolicy, operate, waitsForFreeze, watchOutput } from "./freezes.js";
+import { freeze, newPolicy, operate, waitsForFreeze, watchOutput } from "./freezes.js";
 import { approver, expiry, Program } from "./service.js";
 
 const approvers = ["group:ops"];
@@ -47,16 +46,14 @@ test("A start waits for the vote, and only its own run can repeat it", async (t)
   await gate.client.collect(id, "run");
   await assert.rejects(gate.start(id), { code: "already-collected" });
   const starts = (await gate.client.audit(id)).filter(({ type }) => type === "started");
-  assert.deepEqual(starts.map(({ actor }) => actor), isOlderServer ? [] : ["service:ci"]);
+  assert.deepEqual(starts.map(({ actor }) => actor), ["service:ci"]);
 });
 
 test("A gate makes no call after its start", async () => {
   const { own, calls } = observedGate();
-  let id;
-  const onAsked = (asked) => void approver.approve((id = asked.id));
+  const onAsked = ({ id }) => void approver.approve(id);
   const atAction = await own.approved("Deploy", { approvers, onAsked }, () => [...calls])();
-  const fallback = isOlderServer ? [id, "collect", id] : [];
-  assert.deepEqual(atAction, ["approvals", "decision", "start", ...fallback]);
+  assert.deepEqual(atAction, ["approvals", "decision", "start"]);
 });
 
 test("A rejected request does not start, and its key does not ask again", async () => {
@@ -87,13 +84,11 @@ test("An unknown request and another caller's request stop the start", async () 
   await assert.rejects(approver.start(await approved()), { status: 403 });
 });
 
-if (!isOlderServer) {
-  test("An erased approval does not start", async () => {
-    const id = await approved();
-    await operate("POST", `approvals/${id}/erase`, { reason: "Personal data." });
-    await assert.rejects(gate.start(id), { code: "erased" });
-  });
-}
+test("An erased approval does not start", async () => {
+  const id = await approved();
+  await operate("POST", `approvals/${id}/erase`, { reason: "Personal data." });
+  await assert.rejects(gate.start(id), { code: "erased" });
+});
 
 test("A run that has started waits during a freeze before it starts again", async (t) => {
   const output = watchOutput(t);
@@ -256,7 +251,7 @@ test("A job that is stopped withdraws its request, and its next run asks again",
   const [id] = await job.asked(1);
   job.process.kill("SIGTERM");
   await job.ended;
-  assert.equal((await approver.get(id)).decision.reasonCode, isOlderServer ? undefined : "withdrawn");
+  assert.equal((await approver.get(id)).decision.reasonCode, "withdrawn");
   assert.notDeepEqual(await new Program(t, "cancelled-job.js", step).asked(1), [id]);
 });
 

@@ -43,20 +43,19 @@ public sealed class BridgeFactsTests(LiveService service)
         Texts(files[2], "content", "omitted").ShouldBe([null, "The file is too large for the request."]);
     }
 
-    /// <summary>Without facts, the bridge sends the same body as version 0.2.0.</summary>
     [Theory]
     [InlineData("false", null)]
     [InlineData("true", "main")]
-    public async Task GitLab_bridge_finds_its_request_after_a_restart(string before, string? gitRef)
+    public async Task GitLab_bridge_finds_its_request_after_a_restart(string sendsFacts, string? gitRef)
     {
         var job = new GitLabJob(7);
         await using var gitlab = new FakeGitLab(name, job);
         await gitlab.StartAsync();
-        await using (StartBridge(gitlab, ("APPROVAL_FACTS", before)))
+        await using (StartBridge(gitlab, ("APPROVAL_FACTS", sendsFacts)))
             Texts((await service.FindAsync(Title)).GetProperty("context"), "ref").ShouldBe([gitRef]);
         await service.ApproveAsync(Title);
 
-        await using var bridge = StartBridge(gitlab);
+        await using var bridge = StartBridge(gitlab, ("APPROVAL_FACTS", sendsFacts));
 
         await Eventually.Async(() => !job.IsWaiting, because: "the job did not start");
         job.Answers.ShouldBe(["approved", "play"]);

@@ -186,7 +186,6 @@ public sealed class ShellFactsTests(LiveService service) : IDisposable
         run.Output.ShouldNotContain(ScriptWorkspace.Ran);
     }
 
-    /// <summary>A call without facts sends the same body as version 0.2.0 of the script.</summary>
     [Theory]
     [InlineData("APPROVAL_FACTS", "false")]
     [InlineData("GITHUB_RUN_ID", "1002")]

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Approvals.Samples.Tests.Support;
-using Approvals.Testing;
 
 namespace Approvals.Samples.Tests.Ci;
 
@@ -56,24 +55,6 @@ public sealed class ShellSourceTests(LiveService service) : IAsyncLifetime
         await using var job = Start((name, value));
         var approval = await service.GetAsync((await job.AskedAsync())[0]);
         (approval.TryGetProperty("source", out var source) && source.ValueKind != JsonValueKind.Null).ShouldBeFalse();
-    }
-
-    [Fact]
-    public async Task Job_asks_a_server_of_version_0_6_without_the_source()
-    {
-        var older = new LiveService { HostAssembly = ReleasedServer.Of("0.6.0") };
-        try
-        {
-            await older.InitializeAsync();
-            await using var job = Start(("APPROVALS_URL", older.Url));
-            await older.DecideAsync((await job.AskedAsync())[0]);
-            (await job.ExitAsync()).ShouldBe(0, job.Output);
-            job.Output.ShouldContain(ScriptWorkspace.Ran);
-        }
-        finally
-        {
-            await older.DisposeAsync();
-        }
     }
 
     private Sample Start(params (string Name, string Value)[] environment) =>

@@ -34,16 +34,15 @@ internal static class FakeProxy
         var waits = 0;
         return StartAsync(proxy =>
         {
-            proxy.MapPost("/api/approvals", () => Results.Created("/api/approvals/4711", new { id = "4711" }));
+            proxy.MapPost("/api/approvals", () => Results.Created("/api/approvals/4711", new { id = "4711", attempts = 0 }));
             proxy.MapPost("/api/approvals/4711/start", Approved);
-            proxy.MapGet("/api/approvals/4711", () => Results.Json(new { id = "4711", decision = new { by = Array.Empty<string>() } }));
             proxy.MapGet("/api/approvals/4711/{wait}", (HttpContext context) => waits++ == 0 ? answer : Approved(context));
         });
 
         static IResult Approved(HttpContext context)
         {
             context.Response.Headers["Approval-Status"] = "approved";
-            return Results.Json(new { status = "approved", decision = new { reason = "Fine.", cause = "votes" } });
+            return Results.Json(new { status = "approved", attempts = 0, decision = new { reason = "Fine.", cause = "votes" } });
         }
     }
 }

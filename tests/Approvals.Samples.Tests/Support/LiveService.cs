@@ -33,6 +33,22 @@ public sealed class LiveService : IAsyncLifetime
 
     public static string Root { get; } = FindRoot();
 
+    /// <summary>Runs a test against a new server of a release.</summary>
+    /// <param name="hostAssembly">A <see cref="ReleasedServer"/>.</param>
+    public static async Task WithReleasedAsync(string hostAssembly, Func<LiveService, Task> test)
+    {
+        var server = new LiveService { HostAssembly = hostAssembly };
+        try
+        {
+            await server.InitializeAsync();
+            await test(server);
+        }
+        finally
+        {
+            await server.DisposeAsync();
+        }
+    }
+
     public async Task InitializeAsync()
     {
         ProcessReaper.EnsureStarted();

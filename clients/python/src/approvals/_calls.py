@@ -19,6 +19,7 @@ from ._errors import (
     no_response,
 )
 from ._http import Answer, Connections
+from ._supported_server import require_supported_server
 from ._tokens import TokenSource
 from ._version import VERSION
 
@@ -237,6 +238,7 @@ class Exchange:
             intercepted._status_of_proxy = answer.status
             return intercepted
         problem = _problem(answer.body)
+        require_supported_server(problem)
         message = problem.get("detail") or problem.get("title")
         texts = [str(message or f"The server returned HTTP {answer.status}.")]
         fields = problem.get("errors")
@@ -254,11 +256,13 @@ class Exchange:
 def read(body: bytes) -> Any:
     """The JSON of an answer."""
     try:
-        return json.loads(body)
+        response = json.loads(body)
     except ValueError as unreadable:
         raise ApprovalsException(
             f"The server's response could not be parsed: {unreadable}", 200
         ) from unreadable
+    require_supported_server(response)
+    return response
 
 
 def _untrusted(

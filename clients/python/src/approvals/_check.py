@@ -5,15 +5,12 @@ from ._contracts import Approval
 from ._errors import ApprovalsException, ErrorCodes
 from ._not_approved import NotApproved
 from ._notices import describe_hold
-from ._older_servers import status_at_gate
 from ._rejected import Cancelled, Rejected
 
 
 def check(exchange: Exchange, path: str) -> Approval:
     """Returns the approval at `path`, or raises NotApproved."""
     approval = Approval(read(exchange.send(Call.get(path))))
-    if approval.effective_status is None:
-        approval["effectiveStatus"] = status_at_gate(exchange, path, approval)
     if approval.effective_status == "approved" and not approval.start_hold:
         return approval
     raise refusal_of(approval)

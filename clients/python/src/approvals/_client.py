@@ -246,7 +246,6 @@ class ApprovalsClient:
             comment=comment,
             inputs=inputs,
             revision=revision,
-            # Servers before 0.7.0 refuse the field, even if it is false.
             changesRequested=changes_requested or bool(suggestion) or None,
             suggestion=suggestion or None,
         )
@@ -406,7 +405,7 @@ class ApprovalsClient:
         """The decided approvals that the caller may read, newest first.
 
         `since` and `until` are times as in RFC 3339. `automatic` selects or
-        leaves out automatic approvals, and requires server 0.6.0.
+        leaves out automatic approvals.
         """
         return self._pages(
             "history",
@@ -449,7 +448,7 @@ class ApprovalsClient:
         """Figures over the approvals that were created in this time.
 
         `automatic` selects or leaves out automatic approvals, and `policy`
-        selects one policy. Both require server 0.6.0.
+        selects one policy.
         """
         call = Call.get(
             "/api/approvals/statistics",

@@ -150,7 +150,7 @@ class Decision(JsonObject):
     reason_code: Optional[str]
     """`changes-requested` if an approver asks for a changed request, `frozen`
     if a hold caused the rejection, or `withdrawn` if the waiting program
-    cancelled its own request. None before server 0.6.0."""
+    cancelled its own request."""
     suggestion: Optional[Dict[str, Any]]
     """The values that an approver suggests, by JSON Pointer into the context.
     They are not approved. To use them, create a new request."""
@@ -262,7 +262,7 @@ class Approval(JsonObject):
     status: Status
     """The decision, which never changes. Call `gate.check` before acting."""
     effective_status: Optional[EffectiveStatus]
-    """What held when the server responded; None before server 0.3.0."""
+    """What held when the server responded."""
     title: str
     description: Optional[str]
     context: Optional[Dict[str, Any]]
@@ -273,7 +273,7 @@ class Approval(JsonObject):
     requester: str
     initiator: Optional[str]
     also_started_by: Optional[List[str]]
-    """Other names that cannot vote; None before server 0.5.0."""
+    """Other names that cannot vote."""
     starters: Optional[Starters]
     """None unless a service's request names starters."""
     workload: Optional[Workload]
@@ -281,7 +281,7 @@ class Approval(JsonObject):
     policy: Optional[PolicyReference]
     concurrency: Optional[str]
     source: Optional[Source]
-    """None if the requester reported none, and before server 0.7.0."""
+    """None if the requester reported none."""
     link: Optional[str]
     valid_until: Optional[datetime.datetime]
     """After this time it counts no more; None: it counts for ever."""
@@ -306,7 +306,7 @@ class Approval(JsonObject):
     result: Optional[ReportedResult]
     """The latest result; None until the requester calls `report_result`."""
     attempts: Optional[int]
-    """How many attempts have started; None before server 0.7.0."""
+    """How many attempts have started."""
     retrying: Optional[bool]
     """True if another attempt has started since `result`."""
     redeemed: List[str]
@@ -451,9 +451,9 @@ class CreateApproval:
     auto_reject: Optional[Sequence[Mapping[str, Any]]] = None
     also_started_by: Optional[Sequence[str]] = None
     not_before: Optional[datetime.datetime] = None
-    """The start time, with a time zone. Needs server 0.5.0."""
+    """The start time, with a time zone."""
     source: Optional[Mapping[str, Any]] = None
-    """The commits that ship. Needs server 0.7.0."""
+    """The commits that ship."""
 
     def to_json(
         self, default: Callable[[Any], Any] = refuse

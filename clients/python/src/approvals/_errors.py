@@ -13,6 +13,7 @@ class ErrorCodes:
     INVALID_REQUEST = "invalid-request"
     UNAUTHENTICATED = "unauthenticated"
     TOKEN_UNAVAILABLE = "token-unavailable"
+    SERVER_TOO_OLD = "server-too-old"
     FORBIDDEN = "forbidden"
     NOT_AN_APPROVER = "not-an-approver"
     SELF_APPROVAL = "self-approval"

@@ -33,7 +33,6 @@ from ._errors import ApprovalsException, ErrorCodes, no_response
 from ._gate_start import GateStart
 from ._keys import ActionStep, Key, Keys
 from ._notices import report_outage
-from ._older_servers import WITHDRAWAL_REASON, is_withdrawn
 from ._rejected import Rejected
 from ._results import is_generator_function
 from ._signals import withdrawn_on_signal
@@ -47,6 +46,8 @@ F = TypeVar("F", bound=Callable[..., Any])
 # An upgrade of the service should fail no job. Who has typed a wrong address
 # hears of it long before.
 _PATIENCE = 600.0
+
+_WITHDRAWAL_REASON = "The program that asked has ended."
 
 _log = logging.getLogger("approvals")
 
@@ -346,7 +347,8 @@ class _Question:
             approval = self._try_to_create()
             if approval is None:
                 return None
-            if not is_withdrawn(approval):
+            decision = approval.decision
+            if decision is None or decision.reason_code != "withdrawn":
                 self._id = approval.id
                 warn_if_going_back(self._client._exchange, approval)
                 return approval
@@ -387,7 +389,7 @@ class _Question:
         with contextlib.suppress(ApprovalsException):
             if self._id is None:
                 self._id = self._create().id
-            self._client.cancel(self._id, WITHDRAWAL_REASON, withdrawn=True)
+            self._client.cancel(self._id, _WITHDRAWAL_REASON, withdrawn=True)
 
     def _create(self) -> Approval:
         create = functools.partial(

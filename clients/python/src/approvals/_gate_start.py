@@ -6,7 +6,6 @@ from ._client import ApprovalsClient, _path
 from ._contracts import Approval
 from ._errors import ApprovalsException, ErrorCodes
 from ._handover import handover
-from ._older_servers import always_claims, claim_or_check, refuses_claim_option
 from ._start import start_now, start_without_claim
 
 _REMEDY = (
@@ -41,19 +40,6 @@ class GateStart:
     def without_claim(self) -> Approval:
         """Obeys and records the order, and leaves the approval unused."""
         try:
-            return self._start_on_any_server()
-        except ApprovalsException as failure:
-            if failure.code != ErrorCodes.SUPERSEDED:
-                raise
-            message = f"{str(failure).rstrip('.')}. {_REMEDY}"
-            raise ApprovalsException(
-                message, failure.status, failure.problem
-            ) from None
-
-    def _start_on_any_server(self) -> Approval:
-        if always_claims(self._asked):
-            return self._start_on_older_server()
-        try:
             return start_without_claim(
                 self._client._exchange,
                 self._path,
@@ -61,14 +47,9 @@ class GateStart:
                 self._reports_result,
             )
         except ApprovalsException as failure:
-            if not refuses_claim_option(failure):
+            if failure.code != ErrorCodes.SUPERSEDED:
                 raise
-        return self._start_on_older_server()
-
-    def _start_on_older_server(self) -> Approval:
-        if self._asked.concurrency is None:
-            return self._check()
-        return claim_or_check(self.with_claim, self._check)
-
-    def _check(self) -> Approval:
-        return self._client.check(self._asked.id)
+            message = f"{str(failure).rstrip('.')}. {_REMEDY}"
+            raise ApprovalsException(
+                message, failure.status, failure.problem
+            ) from None

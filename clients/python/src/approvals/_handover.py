@@ -1,8 +1,7 @@
 """Lets a program start or collect an approval that its gate has used.
 
-Programs written for version 0.3.0 call `gate.ask` and then `collect`. Both
-calls are the same use, so the first `collect` or `start` repeats the gate's
-key. That key is random and never leaves the process.
+`gate.ask` and a later `collect` or `start` are the same use, so the first such
+call repeats the gate's key. That key is random and never leaves the process.
 """
 
 import contextlib

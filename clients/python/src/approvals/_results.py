@@ -69,9 +69,8 @@ def report(
     try:
         _send(client, approval, outcome, message)
     except ApprovalsException as failure:
-        # A later replay has taken over. Servers before 0.3.0 store no result.
-        is_reported = failure.code == ErrorCodes.ALREADY_REPORTED
-        if not is_reported and failure.status != 404:
+        # A later replay may have taken over.
+        if failure.code != ErrorCodes.ALREADY_REPORTED:
             _log.warning("The result could not be reported: %s", failure)
 
 

@@ -81,7 +81,6 @@ def _is_reporting_job() -> bool:
 
 
 def _may_be_caused_by_source(refusal: ApprovalsException) -> bool:
-    """A server before 0.7.0 reports an unknown field."""
     errors = refusal.problem.get("errors") or {}
     names_source = any(name.split(".")[0] == "source" for name in errors)
     is_invalid = refusal.code == ErrorCodes.INVALID_REQUEST

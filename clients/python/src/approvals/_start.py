@@ -1,13 +1,11 @@
 """One call of `start`, which succeeds only if the action may run now."""
 
-import functools
 from typing import Any, Dict
 
 from ._calls import Call, Exchange, read
-from ._check import check, refusal_of
+from ._check import refusal_of
 from ._contracts import Approval
 from ._errors import ApprovalsException, ErrorCodes
-from ._older_servers import collect_and_check, lacks_route
 
 # `check` raises the same exceptions for these refusals.
 _SHARED_WITH_CHECK = (
@@ -25,13 +23,7 @@ def start_now(
     Calls with the same key are one use.
     """
     body = {"reportsResult": True} if reports_result else None
-    try:
-        return _send(exchange, Call.post(path + "/start", body, key))
-    except ApprovalsException as failure:
-        if not lacks_route(failure):
-            raise
-    check_again = functools.partial(check, exchange, path)
-    return collect_and_check(exchange, path, key, check_again)
+    return _send(exchange, Call.post(path + "/start", body, key))
 
 
 def start_without_claim(

@@ -75,10 +75,9 @@ class StartLoop:
         try:
             return self._attempt()
         except ApprovalsException as failure:
-            is_delay = failure._is_delay or failure.code == ErrorCodes.FROZEN
-            if self._left() == 0 or not (is_delay or failure.may_pass):
+            if self._left() == 0 or not failure.may_pass:
                 raise
-            if is_delay:
+            if failure._is_delay:
                 self._notices.report_delay(failure)
             else:
                 report_outage(failure)

@@ -11,8 +11,7 @@ Body = Dict[str, Any]
 Create = Callable[[Body, str], Approval]
 
 # A variable that identifies a platform, and those that name its starters. The
-# first name is the initiator. A server before 0.5.0 accepts only one name, and
-# gets the last.
+# first name is the initiator.
 _PLATFORMS = {
     "GITHUB_ACTIONS": ("GITHUB_ACTOR", "GITHUB_TRIGGERING_ACTOR"),
     "GITLAB_CI": ("GITLAB_USER_EMAIL", "GITLAB_USER_LOGIN"),
@@ -89,10 +88,9 @@ class RunStarters:
             return approval
 
     def _add(self, request: Body, names: List[str]) -> Body:
-        initiator = names[0] if self._accepts_others else names[-1]
         return _with(
             request,
-            initiator if self._accepts_initiator else None,
+            names[0] if self._accepts_initiator else None,
             names if self._accepts_others else [],
         )
 

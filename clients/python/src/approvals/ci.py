@@ -123,14 +123,14 @@ def create(
         nested = dataclasses.replace(linked, context={"ci": added, **given})
     is_safe = not added or _routes_alike(client, request, plain)
     send = functools.partial(client.create, until_collected=until_collected)
-    # An earlier call with this key may have sent any of these forms.
-    for form in (plain, nested) if is_safe else (nested, plain):
-        try:
-            return send(form, idempotency_key)
-        except ApprovalsException as error:
-            if error.code != ErrorCodes.IDEMPOTENCY_KEY_REUSED:
-                raise
-    return send(request, idempotency_key)
+    preferred, other = (plain, nested) if is_safe else (nested, plain)
+    try:
+        return send(preferred, idempotency_key)
+    except ApprovalsException as error:
+        if error.code != ErrorCodes.IDEMPOTENCY_KEY_REUSED:
+            raise
+    # The preview may have had another result for the first call with this key.
+    return send(other, idempotency_key)
 
 
 def use(client: ApprovalsClient, id: str, run: str) -> Approval:
