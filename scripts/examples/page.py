@@ -3,10 +3,10 @@ describes the comments that control them."""
 
 import re
 from dataclasses import dataclass, field
-from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
-TUTORIAL = ROOT / "docs/start/tutorial.md"
+from .manual import Manual
+
+TUTORIAL = "docs/start/tutorial.md"
 TESTED_SECTIONS = ("Gate something", "Decide who approves")
 
 _FENCE = re.compile(
@@ -69,24 +69,22 @@ class Example:
         )
 
 
-def tested_pages() -> list[Path]:
+def tested_pages(manual: Manual) -> list[str]:
     """The tutorial, and the pages that the table of contents in README.md
     lists in the tested sections."""
     pages = [TUTORIAL]
-    readme = (ROOT / "README.md").read_text(encoding="utf-8")
+    readme = manual.read("README.md")
     for section in TESTED_SECTIONS:
         row = re.search(rf"^\| {section} \|.*", readme, re.MULTILINE)
         if row is None:
             raise ExampleError(f"README.md has no section '{section}'.")
-        pages += [
-            ROOT / link for link in re.findall(r"\]\(([^)#]+\.md)\)", row[0])
-        ]
+        pages += re.findall(r"\]\(([^)#]+\.md)\)", row[0])
     return pages
 
 
-def read_examples(page: Path) -> list[Example]:
-    text = page.read_text(encoding="utf-8")
-    examples: list[Example] = []
+def read_blocks(text: str) -> list[Example]:
+    """Every code block, including those that show output."""
+    blocks: list[Example] = []
     previous_end = 0
     for match in _FENCE.finditer(text):
         code = re.sub(rf"(?m)^{match['indent']}", "", match["code"])
@@ -98,7 +96,14 @@ def read_examples(page: Path) -> list[Example]:
         )
         previous_end = match.end()
         if match["comment"]:
-            _read_comment(match["comment"], example)
+            read_comment(match["comment"], example)
+        blocks.append(example)
+    return blocks
+
+
+def read_examples(text: str) -> list[Example]:
+    examples: list[Example] = []
+    for example in read_blocks(text):
         if not example.is_output:
             examples.append(example)
         elif (
@@ -123,7 +128,7 @@ def read_examples(page: Path) -> list[Example]:
     return examples
 
 
-def _read_comment(comment: str, example: Example) -> None:
+def read_comment(comment: str, example: Example) -> None:
     for part in comment.split("; "):
         if action := _ACTION.fullmatch(part):
             example.actions.append(

@@ -3,16 +3,16 @@ votes where it says that a person votes."""
 
 import re
 from functools import partial
-from pathlib import Path
 
+from .manual import Manual
 from .output import json_matches, text_matches
-from .page import ROOT, Example, ExampleError
+from .page import Example, ExampleError
 from .server import Server
 from .terminal import Terminal
 
 
 def follow(
-    page: Path, example: Example, terminal: Terminal, server: Server
+    page: str, example: Example, terminal: Terminal, server: Server
 ) -> None:
     if example.is_checked_elsewhere:
         _check_reference(page, example)
@@ -86,17 +86,21 @@ def _run(example: Example, terminal: Terminal, server: Server) -> None:
             )
 
 
-def _check_reference(page: Path, example: Example) -> None:
+def _check_reference(page: str, example: Example) -> None:
+    """The other tests run the working tree's files, even if the page is from
+    an earlier commit."""
     if file := example.clauses.get("excerpt of"):
-        if _without_spaces(example.code) not in _without_spaces(
-            (ROOT / file).read_text(encoding="utf-8")
-        ):
-            raise ExampleError(f"{file} does not contain this block.")
+        _require_block(file, example)
     if test := example.clauses.get("tested by"):
-        if page.relative_to(ROOT).as_posix() not in (ROOT / test).read_text(
-            encoding="utf-8"
-        ):
+        _require_block(page, example)
+        if page not in Manual().read(test):
             raise ExampleError(f"{test} does not read this page.")
+
+
+def _require_block(file: str, example: Example) -> None:
+    text = without_spaces(Manual().read(file))
+    if without_spaces(example.code) not in text:
+        raise ExampleError(f"{file} does not contain this block.")
 
 
 def _for_server(code: str, server: Server) -> str:
@@ -105,5 +109,5 @@ def _for_server(code: str, server: Server) -> str:
     )
 
 
-def _without_spaces(text: str) -> str:
+def without_spaces(text: str) -> str:
     return re.sub(r"\s+", " ", text).strip()

@@ -12,7 +12,8 @@ import urllib.error
 import urllib.request
 from typing import Any
 
-from .page import ROOT, Action, ExampleError
+from .manual import ROOT
+from .page import Action, ExampleError
 
 POLICY = "production-deploy"
 

@@ -8,8 +8,8 @@ source scripts/test/setup.sh
 
 commit=${1:?Name the commit to build.}
 server="$cache/servers/$commit"
-# A shallow clone lacks the commit.
-[ -d "$server/typescript" ] || git cat-file -e "$commit" 2>/dev/null || git fetch --quiet --depth 1 origin "$commit"
+# A shallow clone lacks the commit. Even with a cached server, tests read its documentation.
+git cat-file -e "$commit" 2>/dev/null || git fetch --quiet --depth 1 origin "$commit"
 if [ ! -d "$server/cli" ]; then
   source=$(mktemp -d)
   trap 'rm -rf "$source" "$server.new"' EXIT

@@ -10,13 +10,38 @@ public sealed class ManualExampleTests(ITestOutputHelper log)
 {
     private const string TerraformPage = "docs/integrate/terraform.md";
 
+    private static string TerraformPath => Path.GetDirectoryName(CondaPrograms.PathOf("terraform")) + ":";
+
     [Fact]
     [Trait("Gate", "CI")]
     public Task Examples_print_what_the_manual_shows() => FollowAsync($"--without {TerraformPage}");
 
     [Fact]
-    public Task Terraform_example_prints_what_the_manual_shows() =>
-        FollowAsync(TerraformPage, Path.GetDirectoryName(CondaPrograms.PathOf("terraform")) + ":");
+    public Task Terraform_example_prints_what_the_manual_shows() => FollowAsync(TerraformPage, TerraformPath);
+
+    [Fact]
+    public Task Examples_of_the_previous_release_still_run() => FollowAsync("--previous", TerraformPath);
+
+    [Theory]
+    [InlineData("### Upgrade steps\n\n- Rename\n  the option.\n", 9, "Rename the option.", true)]
+    [InlineData("### Upgrade steps\n\n- Restart.\n\n### Added\n\n- Rename the option.\n", 9, "Rename the option.", false)]
+    [InlineData("### Upgrade steps\n\n- Migration 0058 adds freeze schedules.\n", 9, "Migration 0058 adds freeze schedules.", false)]
+    [InlineData("### Upgrade steps\n\n- Rename the option.\n", 9, "", false)]
+    [InlineData("### Upgrade steps\n\n- Rename the option.\n", 1, "Rename the option.", false)]
+    public async Task Exemption_needs_an_example_and_a_new_upgrade_step(string changelog, int line, string step, bool isAccepted)
+    {
+        var program = $"""
+            import sys
+            from scripts.examples.previous_manual import check_exemptions
+            check_exemptions([("docs/operate/monitoring.md", {line}, sys.argv[1])], sys.argv[2])
+            """;
+
+        var run = await Shell.RunAsync(
+            $"cd '{Built.Root}' && python3 -B -c '{program}' \"$STEP\" \"$CHANGELOG\"", ("STEP", step), ("CHANGELOG", changelog));
+
+        run.Exit.ShouldBe(isAccepted ? 0 : 1, run.Error);
+        run.Error.Contains("ExampleError", StringComparison.Ordinal).ShouldBe(!isAccepted, run.Error);
+    }
 
     [Theory]
     [Trait("Gate", "CI")]

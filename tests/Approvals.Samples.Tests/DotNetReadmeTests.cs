@@ -8,6 +8,8 @@ namespace Approvals.Samples.Tests;
 [Trait("Tier", "Exhaustive")]
 public sealed class DotNetReadmeTests(LiveService service)
 {
+    private const string Readme = "src/Approvals.Client/README.md";
+
     private const string TestRunner = """
         foreach (var test in typeof(DeployerTests).GetMethods().Where(method => method.IsDefined(typeof(Xunit.FactAttribute), false)))
         {
@@ -16,11 +18,7 @@ public sealed class DotNetReadmeTests(LiveService service)
         }
         """;
 
-    private static readonly string[] Examples =
-    [
-        .. File.ReadAllText(Path.Combine(LiveService.Root, "src/Approvals.Client/README.md"))
-            .Split("```csharp\n").Skip(1).Select(block => block.Split("```")[0]),
-    ];
+    private static readonly string[] Examples = ExamplesIn(File.ReadAllText(Path.Combine(LiveService.Root, Readme)));
 
     /// <summary>One test, because the example's key repeats a rejection, which therefore has to come last.</summary>
     [Fact]
@@ -55,11 +53,32 @@ public sealed class DotNetReadmeTests(LiveService service)
     }
 
     [Fact]
-    public async Task Unit_tests_pass_with_a_fake_client()
+    public Task Unit_tests_pass_with_a_fake_client() => RunUnitTestsAsync(Examples[^1]);
+
+    [Fact]
+    [Trait("Tier", "System")]
+    public async Task Examples_of_the_previous_release_still_run()
+    {
+        await using var git = Sample.Start(service, "git", ["show", $"{ReleasedServer.PreviousCommit}:{Readme}"]);
+        (await git.ExitAsync()).ShouldBe(0, git.Output);
+        var examples = ExamplesIn(git.Output);
+        await service.PutPolicyAsync("production-deploy", new { approvers = new[] { "group:security" } });
+        var withOwnKey = examples[0].Replace("deploy-4711", "previous", StringComparison.Ordinal);
+        using var program = await DotNetProgram.CompileAsync(service, withOwnKey);
+        var target = Path.Combine(program.Folder, "deployed.txt");
+
+        await DeployAsync(program, target);
+        await RejectAsync(program, target);
+        await RunUnitTestsAsync(examples[^1]);
+    }
+
+    private static string[] ExamplesIn(string page) => [.. page.Split("```csharp\n").Skip(1).Select(block => block.Split("```")[0])];
+
+    private async Task RunUnitTestsAsync(string example)
     {
         string[] names = ["Approvals.Client", "NSubstitute", "Castle.Core", "xunit.core", "xunit.assert", "xunit.abstractions"];
         var libraries = names.Select(name => Path.Combine(AppContext.BaseDirectory, $"{name}.dll"));
-        using var program = await DotNetProgram.CompileAsync(service, [TestRunner, Examples[^1]], [.. libraries]);
+        using var program = await DotNetProgram.CompileAsync(service, [TestRunner, example], [.. libraries]);
 
         await using var run = Start(program);
 

@@ -6,6 +6,9 @@ public static class ReleasedServer
     /// <summary>The server of the only release that can run beside this build.</summary>
     public static string Previous => Of("0.7.0");
 
+    /// <summary>The commit of <see cref="Previous"/>, after which its folder is named.</summary>
+    public static string PreviousCommit => Path.GetFileName(Path.GetDirectoryName(Previous))!;
+
     /// <summary>The path of the server's assembly.</summary>
     /// <param name="version">A release, such as <c>0.2.0</c>.</param>
     public static string Of(string version)
