@@ -18,7 +18,7 @@ internal static class DelegationEndpoints
         approvals.MapDelete("/{id}/delegate", Revoke).WithName("RevokeDelegation").WithSummary("Revokes the delegation of your vote.")
             .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.AlreadyVoted);
         approvals.MapPost("/{id}/replace", Replace).WithName("Replace")
-            .WithSummary("Replaces an approver who has left with another user. Available to operators, and to the requester if the approver's name no longer belongs to any user.")
+            .WithSummary("Replaces an approver with another user. Available to operators, and to the requester if the approver has left and no named policy applies.")
             .ProducesProblem(HttpCommands.Refusals).ProducesProblem(ErrorKind.PolicyViolation, ErrorKind.AlreadyVoted, ErrorKind.DelegationRefused, ErrorKind.TooMany)
             .ProducesProblem(ErrorKind.ApprovalRequired);
     }

@@ -6,7 +6,7 @@ using Approvals.Http.Binding;
 
 namespace Approvals.Api.Delegations;
 
-/// <param name="From">The approver who has left.</param>
+/// <param name="From">The approver to replace.</param>
 public sealed record ReplaceBody([property: Required] string? From, [property: Required] string? To, string? Reason, int? Revision) : ICommandBody
 {
     public void Check(ValidationErrors errors)

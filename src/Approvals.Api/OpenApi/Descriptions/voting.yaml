@@ -129,7 +129,7 @@ DelegateBody:
     revision: *revision
 
 ReplaceBody:
-  description: The parameters for replacing an approver who has left.
+  description: The parameters for replacing an approver.
   fields:
     from: The approver to replace, as `user:NAME`.
     to: The user who will vote instead, as `user:NAME`.
