@@ -3,7 +3,6 @@ using Approvals.Actors.Cluster;
 using Approvals.Actors.Entities;
 using Approvals.Actors.Gateway;
 using Approvals.Actors.Signals;
-using Approvals.Application.Cluster;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -47,7 +46,6 @@ internal static class EntityHosting
             StandIns = LocalEntities.StartStandIns(system, entities),
             HasStandIn = id => entities.Meters.StandIns?.Find(id) is not null,
             Members = services.GetRequiredService<ClusterMembers>(),
-            Older = services.GetService<IOlderVersions>(),
             Reads = entities.Reads,
             Clock = entities.Clock,
             Options = entities.Options,

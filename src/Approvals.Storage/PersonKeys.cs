@@ -7,11 +7,11 @@ namespace Approvals.Storage;
 /// the row under the name.
 /// </summary>
 /// <remarks>
-/// <b>Compatibility with version 0.1.0</b>, which reads and writes these tables by name:
+/// Every write also stores a copy under each of the person's names.
 /// <list type="bullet">
-/// <item>Every write also stores a copy under each of the person's names. The outbox and the out-of-office rules look up these copies too.</item>
-/// <item>Every read includes the copies, because an older node may have written one since.</item>
-/// <item>Only copies have <c>changed_at</c> or <c>away_until</c>, because older nodes parse the keys of such rows as names.</item>
+/// <item>The outbox, the out-of-office rules and the lists of members read the copies, also in the previous release.</item>
+/// <item>A read of the record includes the copies, because a stored copy can be newer: version 0.1.0 wrote only by name.</item>
+/// <item>Only copies have <c>changed_at</c> or <c>away_until</c>, because readers parse the keys of such rows as names.</item>
 /// <item>Writers lock rows in key order, so the record comes after its copies. A trigger deletes the record when a copy is deleted.</item>
 /// </list>
 /// </remarks>

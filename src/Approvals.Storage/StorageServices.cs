@@ -179,7 +179,7 @@ public static class StorageServices
         .AddSingleton<IDeliveryQueue, PostgresDeliveryQueue>()
         .AddSingleton<IRebuild, RevocationIndex>()
         .AddSingleton<IRebuild, ListIndexes>()
-        .AddSingleton<IRebuild, SupersededIndexes>()
+        .AddSingleton<IRebuild, SupersededObjects>()
         .AddSingleton<IReconciler, RewindReconciler>()
         .AddSingleton<IDatabaseIntegrity, PostgresIntegrity>()
         .AddSingleton<IDatabaseRoles, PostgresRoles>()

@@ -4,7 +4,7 @@ using Approvals.Testing;
 
 namespace Approvals.Cluster.Tests;
 
-/// <summary>A release before the previous one never shares a database with this build. It upgrades and returns with a stop.</summary>
+/// <summary>A release before the previous one never shares a database with this build. It upgrades with a stop.</summary>
 [Collection("Under load")]
 [Trait("Tier", "System")]
 public sealed class UpgradeWithStopTests
@@ -20,10 +20,10 @@ public sealed class UpgradeWithStopTests
     private static readonly Person Ci = Person.Of("ci", "requester");
     private static readonly Person Ann = Person.Of("ann", "approver");
 
-    private readonly string released = ReleasedServer.Of("0.5.0");
+    private readonly string released = ReleasedServer.Of("0.6.0");
 
     [Fact]
-    public async Task Server_and_commands_refuse_beside_0_5_0_and_change_nothing()
+    public async Task Server_and_commands_refuse_beside_0_6_0_and_change_nothing()
     {
         await using var site = await Installation.CreateAsync("postgres");
         await site.StartAsync(released);
@@ -35,7 +35,7 @@ public sealed class UpgradeWithStopTests
         {
             var refusal = await Should.ThrowAsync<InvalidOperationException>(() => site.RunAsync($"approvals-server {arguments}"));
             refusal.Message.ShouldContain("ended with 1:");
-            refusal.Message.ShouldContain("is running a version before 0.6.0");
+            refusal.Message.ShouldContain("is running a version before 0.7.0");
             refusal.Message.ShouldContain(Remedy);
         }
 
@@ -46,7 +46,7 @@ public sealed class UpgradeWithStopTests
     [Theory]
     [InlineData("sqlite")]
     [InlineData("postgres")]
-    public async Task Version_0_5_0_upgrades_after_a_stop_and_returns_after_a_rollback(string provider)
+    public async Task Version_0_6_0_upgrades_after_a_stop_and_cannot_start_again(string provider)
     {
         await using var site = await Installation.CreateAsync(provider);
         await site.StartAsync(released);
@@ -59,14 +59,11 @@ public sealed class UpgradeWithStopTests
         (await Ann.PostAsync(site.Node.Client, path + "/approve")).Text("status").ShouldBe("approved");
         (await Ci.PostAsync(site.Node.Client, path + "/start", key: "run")).Status.ShouldBe(200);
         await Eventually.Async(async () => await site.RunAsync("approvals-server db migrate --dry-run") == "Nothing to do.\n");
-        (await site.RunAsync("approvals-server doctor || true")).ShouldContain("version 0.6.0 can start on this database");
+        (await site.RunAsync("approvals-server doctor || true")).ShouldContain("version 0.7.0 can start on this database");
         await site.StopAsync();
 
         await Should.ThrowAsync<InvalidOperationException>(() => site.StartAsync(released));
-        await Eventually.Async(() => site.Node.Output.Contains("requires schema version 56 or later", StringComparison.Ordinal));
-        await site.RunAsync("approvals-server db migrate --to 52");
-        await site.StartAsync(released);
-        await ShouldKnowTheStartAsync(site.Node.Client, path);
+        await Eventually.Async(() => site.Node.Output.Contains("requires schema version 59 or later", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -83,20 +80,4 @@ public sealed class UpgradeWithStopTests
 
     private static async Task<string> CreateAsync(HostProcess node) =>
         "/api/approvals/" + (await Ci.PostAsync(node.Client, "/api/approvals", new { title = "Deploy" })).Text("id");
-
-    /// <summary>Version 0.5.0 cannot read the event of a start, but the approval stays used, and its other calls work.</summary>
-    private static async Task ShouldKnowTheStartAsync(HttpClient older, string path)
-    {
-        (await Ci.GetAsync(older, path)).Text("collectedAt").ShouldNotBeNull();
-        (await Ci.PostAsync(older, path + "/collect", key: "other")).Text("code").ShouldBe("already-collected");
-        (await Ci.PostAsync(older, path + "/collect", key: "run")).Status.ShouldBe(200);
-        (await Ci.PostAsync(older, path + "/result", new { outcome = "succeeded" })).Status.ShouldBe(200);
-        (await Ann.PostAsync(older, path + "/revoke", new { reason = "Done" })).Status.ShouldBe(200);
-        (await Ci.GetAsync(older, path + "/audit")).Status.ShouldBe(200);
-        (await Ci.GetAsync(older, "/api/approvals/history")).Status.ShouldBe(200);
-        using var request = new HttpRequestMessage(HttpMethod.Get, path + "/receipt");
-        request.Headers.Authorization = new("Bearer", Ci.Token);
-        using var receipt = await older.SendAsync(request);
-        receipt.IsSuccessStatusCode.ShouldBeTrue();
-    }
 }

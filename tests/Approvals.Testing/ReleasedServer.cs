@@ -10,7 +10,7 @@ public static class ReleasedServer
     public static string PreviousCommit => Path.GetFileName(Path.GetDirectoryName(Previous))!;
 
     /// <summary>The path of the server's assembly.</summary>
-    /// <param name="version">A release, such as <c>0.2.0</c>.</param>
+    /// <param name="version">The previous release, or its predecessor, which this build refuses.</param>
     public static string Of(string version)
     {
         var release = Version.Parse(version);

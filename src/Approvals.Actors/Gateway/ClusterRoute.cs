@@ -46,11 +46,10 @@ internal sealed class ClusterRoute : IDisposable
         // Without the database's time the command would have no valid limit.
         if (!services.Clock.IsKnown && !await TryAsync(services.Reads.ReadAsync(id)))
             return new CommandFailed(id, CommandFailure.NotDone, "The database time is not available yet. No changes were made. Try again shortly.");
-        var avoidsShard = await MayBeMisreadByShardAsync(command);
         var (sentAt, areChanging) = (services.Clock.Now, services.Members.AreChanging);
         var limit = services.Options.TimeLimits.Scale(areChanging ? ShardLimitWhileChanging : ShardLimit);
         var execute = new ExecuteCommand(id, command, Guid.NewGuid(), sentAt + limit) { TraceParent = EntityTraces.Current };
-        if (avoidsShard || services.Members.IsOutOfReach(Shard.Of(id)))
+        if (services.Members.IsOutOfReach(Shard.Of(id)))
             return Count(byStandIn, await AskStandInAsync(execute, sentAt));
         // While members are changing, even a shard of this node can hold messages back, and a timer that is due has no time to wait.
         var isUrgent = areChanging && command is ApprovalCommand.RunDueTimers && services.Active.Find(id) is null;
@@ -87,14 +86,6 @@ internal sealed class ClusterRoute : IDisposable
     }
 
     public void Dispose() => meter.Dispose();
-
-    /// <summary>Decides on this node what an entity of the previous release would misread.</summary>
-    private async ValueTask<bool> MayBeMisreadByShardAsync(ApprovalCommand command)
-    {
-        if (RequiredSchema.FeatureOfEntity(command) is not { } feature || !services.Members.HasSeveral || services.Older is not { } older)
-            return false;
-        return await older.IsOneRunningAsync(feature, CancellationToken.None);
-    }
 
     private async Task<object> AskShardAsync(ExecuteCommand execute)
     {

@@ -1,7 +1,6 @@
 using Akka.Actor;
 using Approvals.Actors.Cluster;
 using Approvals.Actors.Entities;
-using Approvals.Application.Cluster;
 using Approvals.Application.Timers;
 
 namespace Approvals.Actors.Gateway;
@@ -22,9 +21,6 @@ internal sealed record RouteServices
     public Func<Guid, bool> HasStandIn { get; init; } = _ => true;
 
     public required ClusterMembers Members { get; init; }
-
-    /// <summary>Null if all nodes are known to have this version.</summary>
-    public IOlderVersions? Older { get; init; }
 
     public required StateReads Reads { get; init; }
 

@@ -8,9 +8,9 @@ public static class SchemaGuard
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
     public static async Task RequireAsync(this IOlderVersions older, SchemaRequirement requirement, CancellationToken cancellationToken)
     {
-        if (requirement.PreventsRollback)
-            await older.ShutOutAsync(requirement.Feature, cancellationToken);
-        else if (await older.IsOneRunningAsync(requirement.Feature, cancellationToken))
+        if (requirement == SchemaRequirement.NoOlderNodeAgain)
+            await older.ShutOutAsync(cancellationToken);
+        else if (await older.IsOneRunningAsync(cancellationToken))
             throw new OlderVersionException();
     }
 }

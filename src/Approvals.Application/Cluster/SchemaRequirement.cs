@@ -1,5 +1,11 @@
 namespace Approvals.Application.Cluster;
 
-/// <summary>A feature that every running node must know before a write is stored.</summary>
-/// <param name="PreventsRollback">False if the write is refused beside an older node, but an older version can start later.</param>
-public sealed record SchemaRequirement(NewFeature Feature, bool PreventsRollback = true);
+/// <summary>What must hold before a write that the previous release would misread is stored.</summary>
+public enum SchemaRequirement
+{
+    /// <summary>The write is refused beside a node of the previous release, but that release can start later.</summary>
+    NoOlderNodeRunning,
+
+    /// <summary>The write is refused beside such a node, and afterward that release starts only after a rollback of the schema.</summary>
+    NoOlderNodeAgain,
+}

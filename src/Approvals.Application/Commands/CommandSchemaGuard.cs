@@ -2,6 +2,7 @@ using Approvals.Application.Cluster;
 using Approvals.Application.Gateway;
 using Approvals.Application.Reading;
 using Approvals.Domain;
+using Approvals.Domain.Principals;
 using Approvals.Domain.Starting;
 
 namespace Approvals.Application.Commands;
@@ -16,9 +17,15 @@ public sealed class CommandSchemaGuard(IApprovalReader reader, IOlderVersions ol
     /// <exception cref="OlderVersionException">A node of an older version is running.</exception>
     public async Task<CommandResult?> CheckAsync(Guid id, ApprovalCommand command, CancellationToken cancellationToken)
     {
-        if (RequiredSchema.Of(id, command) is not var (requirement, caller))
+        if (RequiredSchema.Of(command) is not var (requirement, caller))
             return null;
+        return await CheckAsync(id, command, requirement, caller, cancellationToken);
+    }
 
+    /// <inheritdoc cref="CheckAsync(Guid, ApprovalCommand, CancellationToken)"/>
+    public async Task<CommandResult?> CheckAsync(
+        Guid id, ApprovalCommand command, SchemaRequirement requirement, Caller caller, CancellationToken cancellationToken)
+    {
         var approval = await reader.FindAsync(id, caller, cancellationToken);
         var trial = Decider.Decide(id, approval, StartFacts.AssumedFor(approval), command, approval?.UpdatedAt ?? default);
         if (trial.Refusal is { } refusal)

@@ -1,5 +1,4 @@
 using Approvals.Application.AdminLog;
-using Approvals.Application.Cluster;
 using Approvals.Application.Holds;
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.Protection;
@@ -15,7 +14,7 @@ namespace Approvals.Application.Freezes;
 /// <summary>Creates, lists and removes freeze schedules. A removal is protected like a lift.</summary>
 public sealed class FreezeScheduleService(
     IFreezeScheduleStore store, FreezeService freezes, FreezeCache cache, ICurrentPolicies policies, IProtectedCalls protectedCalls,
-    IOlderVersions olderVersions, DatabaseClock clock)
+    DatabaseClock clock)
 {
     private static readonly Refusal NotAnOperator = new(RefusalCode.Forbidden, "Only operators can create or remove a freeze schedule.");
 
@@ -24,7 +23,6 @@ public sealed class FreezeScheduleService(
     public async Task<IReadOnlyList<ListedSchedule>> ListAsync(Caller caller, CancellationToken cancellationToken) =>
         await DescribeAsync(await store.ListAsync(cancellationToken), caller, cancellationToken);
 
-    /// <exception cref="OlderVersionException">A node of version 0.6.0 is running.</exception>
     public async Task<ScheduleResult> CreateAsync(
         FreezeScheduleSpec spec, Caller caller, IdempotencyKey? key, CancellationToken cancellationToken)
     {
@@ -38,7 +36,6 @@ public sealed class FreezeScheduleService(
         if (schedule is null || errors.Any)
             return Refuse(Refusal.Invalid(errors.ToErrors()));
 
-        await RequireUpgradedNodesAsync(cancellationToken);
         var (stored, isNew) = await store.AddAsync(schedule, call, cancellationToken);
         if (!isNew && !schedule.IsSameAs(stored))
             return Refuse(Refusal.KeyReused);
@@ -48,13 +45,10 @@ public sealed class FreezeScheduleService(
     }
 
     /// <returns>Null if the schedule was removed, by this call or an earlier one.</returns>
-    /// <exception cref="OlderVersionException">The removal needs approval, and a node of version 0.6.0 is running.</exception>
     public async Task<Refusal?> RemoveAsync(Guid id, Caller caller, CancellationToken cancellationToken)
     {
         if (!caller.Is(Roles.Operator))
             return NotAnOperator;
-        if (protectedCalls.IsEnabled)
-            await RequireUpgradedNodesAsync(cancellationToken);
 
         var removal = new ProtectedCall.RemoveFreezeSchedule(id);
         var exists = await protectedCalls.RunAsync(
@@ -64,12 +58,6 @@ public sealed class FreezeScheduleService(
     }
 
     private static ScheduleResult Refuse(Refusal refusal) => new(null, refusal, Changed: false);
-
-    private async Task RequireUpgradedNodesAsync(CancellationToken cancellationToken)
-    {
-        if (await olderVersions.IsOneRunningAsync(NewFeature.FreezeSchedules, cancellationToken))
-            throw new OlderVersionException();
-    }
 
     private async Task<IReadOnlyList<ListedSchedule>> DescribeAsync(
         IReadOnlyList<FreezeSchedule> schedules, Caller caller, CancellationToken cancellationToken)

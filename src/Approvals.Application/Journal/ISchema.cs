@@ -18,6 +18,7 @@ public interface ISchema
 
     /// <summary>Takes back the migrations after a version, so that an older program can start. The service must not run.</summary>
     /// <returns>The names of the migrations that were taken back.</returns>
+    /// <exception cref="SchemaException">The version is before the previous release's last migration.</exception>
     /// <exception cref="DataLossException">The rollback would lose data, and <paramref name="allowDataLoss"/> is false.</exception>
     Task<IReadOnlyList<string>> RevertAsync(int version, bool allowDataLoss, CancellationToken cancellationToken);
 

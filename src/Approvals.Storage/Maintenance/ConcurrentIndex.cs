@@ -36,11 +36,11 @@ internal sealed record ConcurrentIndex(string Name, string Definition)
 
     /// <summary>Drops the index if it exists. Returns false if another connection is building or dropping an index.</summary>
     /// <param name="connection">A connection that is not pooled, so that closing it releases the lock.</param>
-    public async Task<bool> TryDropAsync(DbConnection connection, CancellationToken cancellationToken)
+    public static async Task<bool> TryDropAsync(DbConnection connection, string name, CancellationToken cancellationToken)
     {
         if (!await TryLockAsync(connection, cancellationToken))
             return false;
-        await connection.ExecuteAsync($"DROP INDEX CONCURRENTLY IF EXISTS {Name}", null, cancellationToken);
+        await connection.ExecuteAsync($"DROP INDEX CONCURRENTLY IF EXISTS {name}", null, cancellationToken);
         return true;
     }
 

@@ -2,13 +2,18 @@ using System.Data.Common;
 
 namespace Approvals.Storage.Maintenance;
 
-/// <summary>Applies and reverts the <see cref="IndexChanges"/>. In a cluster, <see cref="SupersededIndexes"/> does the last step.</summary>
+/// <summary>
+/// Applies the <see cref="IndexChanges"/>, and drops the triggers that filled the columns of the requests. On an existing PostgreSQL
+/// database, <see cref="SupersededObjects"/> drops them and the superseded indexes in the background.
+/// </summary>
 internal static class IndexUpgrade
 {
-    /// <summary>Applies all changes. It blocks writes, so it is for SQLite and for a new database.</summary>
+    /// <summary>Applies all changes. It blocks writes, so it is for a new database, and for SQLite after the fill.</summary>
     public static async Task ApplyAsync(DbConnection connection, SqlDialect dialect, CancellationToken cancellationToken)
     {
-        await DropAsync(connection, IndexChanges.SupersededIn(dialect), cancellationToken);
+        await DropFillTriggersAsync(connection, dialect, cancellationToken);
+        foreach (var name in IndexChanges.Superseded)
+            await connection.ExecuteAsync($"DROP INDEX IF EXISTS {name}", null, cancellationToken);
         foreach (var index in IndexChanges.AddedIn(dialect))
             await index.CreateAsync(connection, cancellationToken);
     }
@@ -32,22 +37,11 @@ internal static class IndexUpgrade
         return true;
     }
 
-    /// <summary>Restores the indexes of version 0.6.0. No node may be running.</summary>
-    public static async Task RevertAsync(DbConnection connection, SqlDialect dialect, CancellationToken cancellationToken)
-    {
-        await DropAsync(connection, IndexChanges.AddedIn(dialect), cancellationToken);
-        foreach (var index in IndexChanges.SupersededIn(dialect))
-        {
-            // An interrupted drop leaves an invalid index.
-            if (dialect == SqlDialect.Postgres && !await index.IsValidAsync(connection, cancellationToken))
-                await DropAsync(connection, [index], cancellationToken);
-            await index.CreateAsync(connection, cancellationToken);
-        }
-    }
-
-    private static async Task DropAsync(DbConnection connection, IEnumerable<ConcurrentIndex> indexes, CancellationToken cancellationToken)
-    {
-        foreach (var index in indexes)
-            await connection.ExecuteAsync($"DROP INDEX IF EXISTS {index.Name}", null, cancellationToken);
-    }
+    /// <summary><see cref="Migrations.ColumnFill"/> fires these triggers, so every request must be filled first.</summary>
+    public static Task DropFillTriggersAsync(DbConnection connection, SqlDialect dialect, CancellationToken cancellationToken) =>
+        connection.ExecuteAsync(
+            dialect.Either(
+                "DROP FUNCTION IF EXISTS fill_request_columns() CASCADE",
+                "DROP TRIGGER IF EXISTS approval_requests_fill; DROP TRIGGER IF EXISTS approval_requests_fill_new"),
+            null, cancellationToken);
 }

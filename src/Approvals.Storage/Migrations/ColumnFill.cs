@@ -56,7 +56,7 @@ internal sealed class ColumnFill(SqlDatabase database)
             await FillAsync(Groups, progress, cancellationToken);
         }
 
-        // Every start checks the indexes, because version 0.6.0 or an operator can have changed them.
+        // Every start checks the indexes, because a rollback or an operator can have changed them.
         await BuildIndexesAsync(progress, cancellationToken);
         if (!isUnfinished)
             return applied;

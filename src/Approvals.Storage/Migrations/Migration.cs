@@ -11,7 +11,6 @@ namespace Approvals.Storage.Migrations;
 /// <summary>One numbered step of a schema, embedded as <c>DIALECT/Migrations/NNNN_name.sql</c>.</summary>
 internal sealed record Migration(int Version, string Name, string Sql)
 {
-    private const int CompatibleFromVersion = 3;
     private const int RevocationsVersion = 34;
 
     public string Checksum { get; } = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Sql)));
@@ -121,35 +120,37 @@ internal sealed record Migration(int Version, string Name, string Sql)
     /// <exception cref="DataLossException">The rollback would lose data, and <paramref name="allowDataLoss"/> is false.</exception>
     public static async Task<IReadOnlyList<string>> RevertAsync(ISchema schema, SqlDatabase database, int version, bool allowDataLoss, CancellationToken cancellationToken)
     {
+        if (version < RollbackPlan.PreviousSchema)
+        {
+            throw new SchemaException(
+                $"This version can return only to version {RollbackPlan.PreviousRelease}. Nothing was changed. "
+                + $"Run 'db migrate --to {RollbackPlan.PreviousSchema}' with this version, "
+                + $"and then 'db migrate --to {version}' with version {RollbackPlan.PreviousRelease}.");
+        }
+
         var difference = await schema.CompareAsync(cancellationToken);
         RetirementMark.Refuse(difference);
         if (difference.Missing.Contains(FirstFormat.Name))
             throw new SchemaException("There is nothing to roll back. The database uses the first format, and none of this version's migrations have been applied.");
         await database.ClaimAsync(cancellationToken);
         var known = Of(database.Dialect, "Undo").ToDictionary(step => step.Version);
-        var newest = Of(database.Dialect, "Migrations")[^1].Version;
         return await database.Unlimited.TransactionAsync<IReadOnlyList<string>>(
             async connection =>
             {
                 var steps = await connection.QueryAsync(
                     "SELECT version FROM schema_migrations WHERE version > @version ORDER BY version DESC", new { version }, row => row.GetInt32(0), cancellationToken);
-                if (steps.FirstOrDefault(step => step > newest) is > 0 and var unknown)
+                if (steps.FirstOrDefault(step => !known.ContainsKey(step)) is > 0 and var unknown)
                     throw new SchemaException($"Migration {unknown:0000} is unknown to this server version. Roll it back with the version that applied it.");
-                if (steps.FirstOrDefault(step => !known.ContainsKey(step)) is > 0 and var final)
-                    throw new SchemaException($"Migration {final:0000} cannot be rolled back. Restore a backup taken before it was applied.");
                 if (!allowDataLoss && await DeclaredLoss.CountAsync(connection, steps.Select(step => known[step]), cancellationToken) is { Count: > 0 } losses)
                     throw new DataLossException(losses);
-                await ReplicaIdentity.EnsureAsync(connection, database.Dialect, cancellationToken);
                 foreach (var step in steps)
                 {
-                    if (step == ColumnFill.Version)
-                        await IndexUpgrade.RevertAsync(connection, database.Dialect, cancellationToken);
                     await connection.ExecuteAsync(
                         $"{known[step].Sql};\nDELETE FROM schema_migrations WHERE version = {step}", null, cancellationToken);
                 }
 
                 // The data may use any feature that remains. Every row is marked, so that this holds after a further rollback too.
-                if (steps.Count > 0 && version >= CompatibleFromVersion)
+                if (steps.Count > 0)
                     await connection.ExecuteAsync("UPDATE schema_migrations SET compatible_from = version", null, cancellationToken);
                 return [.. steps.Select(step => known[step].ToString())];
             },

@@ -4,7 +4,7 @@ namespace Approvals.Storage.Migrations;
 
 /// <summary>
 /// Migration 0001 creates <c>approval_search_version</c> without a key, and PostgreSQL refuses to update such a table in a publication.
-/// Released migrations and undo scripts update it, so a later migration would be too late to fix that.
+/// Released migrations update it, so a later migration would be too late to fix that.
 /// </summary>
 internal static class ReplicaIdentity
 {

@@ -12,7 +12,7 @@ internal sealed class UpgradePlan(SqlDatabase database, ISchema schema, IRebuild
     private static readonly UpgradeStep Search = new(SearchRebuild.Name, IsRebuild: true, ["approval_requests"]);
     private static readonly UpgradeStep Revocations = new(RevocationIndex.Name, IsRebuild: true, ["approval_audit_log"]);
     private static readonly UpgradeStep History = new(ListIndexes.Name, IsRebuild: true, ["approval_requests"]);
-    private static readonly UpgradeStep Layout = new(SupersededIndexes.Name, IsRebuild: true, []);
+    private static readonly UpgradeStep Layout = new(SupersededObjects.Name, IsRebuild: true, []);
     private static readonly UpgradeStep Columns = new(ColumnFill.Name, IsRebuild: false, ["approval_requests"]) { IsResumable = true };
 
     private bool IsPostgres => database.Dialect == SqlDialect.Postgres;

@@ -44,7 +44,7 @@ internal static class KnownPersonRows
         return signedOutAt is { } at ? new KnownPerson(new KnownRights(new HashSet<Principal>(), Roles.None, at, IsDated: true), TimeSpan.Zero, at) : null;
     }
 
-    /// <summary>Combines a record with its copies, which differ only after an older node has written one.</summary>
+    /// <summary>Combines a record with its copies, which differ only after a write by name.</summary>
     public static Stored? Merge(IReadOnlyList<Stored> rows)
     {
         if (rows.Count == 0)

@@ -1,6 +1,5 @@
 using Approvals.Api.Accounts;
 using Approvals.Application.Accounts;
-using Approvals.Application.Cluster;
 using Approvals.Domain.Principals;
 using Approvals.Http.Addresses;
 using Approvals.Http.Authentication;
@@ -32,14 +31,7 @@ internal static class AccountPages
     internal static async ValueTask<object?> GuardAsync(EndpointFilterInvocationContext invocation, EndpointFilterDelegate next)
     {
         var context = invocation.HttpContext;
-        try
-        {
-            return context.RequestServices.GetRequiredService<AuthOptions>().LocalAccounts ? await next(invocation) : ErrorOf(Problems.LocalAccountsOff);
-        }
-        catch (OlderVersionException upgrading)
-        {
-            return ErrorOf(Problems.Of(upgrading));
-        }
+        return context.RequestServices.GetRequiredService<AuthOptions>().LocalAccounts ? await next(invocation) : ErrorOf(Problems.LocalAccountsOff);
     }
 
     private static async Task<IResult> Show(HttpContext context, string? name, string? done, RecentLinks recent)

@@ -1,6 +1,5 @@
 using Approvals.Api.Accounts;
 using Approvals.Application.Accounts;
-using Approvals.Application.Cluster;
 using Approvals.Application.People;
 using Approvals.Application.Protection;
 using Approvals.Domain.Principals;
@@ -96,19 +95,12 @@ internal static class PersonPages
 
         var current = await reader.LoginsAsync(user, aborted);
         var change = new ProtectedCall.SetLogins(user, LoginsField.Apply(current, origin.Logins, typed) ?? current);
-        try
+        return await service.SetAsync(change, context.Person(), aborted) switch
         {
-            return await service.SetAsync(change, context.Person(), aborted) switch
-            {
-                null => new SeeOther(origin.ReturnPath ?? PathOf(user) + "&done=saved"),
-                LoginRefusal.Taken taken => await RefuseAsync(taken.Message, StatusCodes.Status409Conflict),
-                _ => NoPerson,
-            };
-        }
-        catch (OlderVersionException upgrading)
-        {
-            return await RefuseAsync(upgrading.Message, StatusCodes.Status503ServiceUnavailable);
-        }
+            null => new SeeOther(origin.ReturnPath ?? PathOf(user) + "&done=saved"),
+            LoginRefusal.Taken taken => await RefuseAsync(taken.Message, StatusCodes.Status409Conflict),
+            _ => NoPerson,
+        };
 
         async Task<IResult> RefuseAsync(string error, int status) =>
             await reader.PageAsync(context, user, stored => WithError(stored, error), status) ?? NoPerson;

@@ -1,4 +1,3 @@
-using Approvals.Application.Cluster;
 using Approvals.Application.Freezes;
 using Approvals.Application.NamedPolicies;
 using Approvals.Domain;
@@ -49,15 +48,8 @@ internal static class FreezePages
         var form = FreezeForm.Read(await BodyReader.ReadFormAsync(context));
         if (form.Validate() is { Count: > 0 } errors)
             return await ShowProblemAsync(form, Problems.Of(Refusal.Invalid(errors), null), policies);
-        try
-        {
-            var (next, refusal) = form.IsWeekly ? await ScheduleAsync(context, form, schedules) : await StartAsync(context, form, freezes);
-            return refusal is null ? new SeeOther(next) : await ShowProblemAsync(form, Problems.Of(refusal, null), policies);
-        }
-        catch (OlderVersionException older)
-        {
-            return await ShowProblemAsync(form, Problems.Of(older), policies);
-        }
+        var (next, refusal) = form.IsWeekly ? await ScheduleAsync(context, form, schedules) : await StartAsync(context, form, freezes);
+        return refusal is null ? new SeeOther(next) : await ShowProblemAsync(form, Problems.Of(refusal, null), policies);
     }
 
     private static async Task<IResult> ShowLift(HttpContext context, string id, FreezeService freezes)

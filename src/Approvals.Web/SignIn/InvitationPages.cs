@@ -1,6 +1,5 @@
 using Approvals.Api.Accounts;
 using Approvals.Application.Accounts;
-using Approvals.Application.Cluster;
 using Approvals.Domain.Accounts;
 using Approvals.Domain.Principals;
 using Approvals.Http.Addresses;
@@ -48,19 +47,12 @@ internal static class InvitationPages
             return PageOf(model with { DisplayNameError = invalid }, StatusCodes.Status422UnprocessableEntity);
         if (PasswordRules.FindError(password, name) is { } weak)
             return PageOf(model with { PasswordError = weak }, StatusCodes.Status422UnprocessableEntity);
-        try
+        return await signIn.AcceptAsync(context, token, name, model.DisplayName is "" ? null : model.DisplayName, password) switch
         {
-            return await signIn.AcceptAsync(context, token, name, model.DisplayName is "" ? null : model.DisplayName, password) switch
-            {
-                AcceptResult.Accepted => new SeeOther(model.AddsPasskey ? PasskeyPages.WelcomePath : ReturnUrl.Home),
-                AcceptResult.NameTaken => PageOf(model with { NameError = "This name belongs to another user. Choose a different name." }, StatusCodes.Status409Conflict),
-                _ => PageOf(model with { Invitation = null }, StatusCodes.Status404NotFound),
-            };
-        }
-        catch (OlderVersionException upgrading)
-        {
-            return PageOf(model with { Error = upgrading.Message }, StatusCodes.Status503ServiceUnavailable);
-        }
+            AcceptResult.Accepted => new SeeOther(model.AddsPasskey ? PasskeyPages.WelcomePath : ReturnUrl.Home),
+            AcceptResult.NameTaken => PageOf(model with { NameError = "This name belongs to another user. Choose a different name." }, StatusCodes.Status409Conflict),
+            _ => PageOf(model with { Invitation = null }, StatusCodes.Status404NotFound),
+        };
     }
 
     private static async Task<InvitationModel> ReadAsync(HttpContext context, string token)

@@ -96,9 +96,9 @@ internal sealed class SimulatedNode : IApprovalGateway, IJournal, IAllowances, I
 
     public Task<PolicySet> KnownAsync() => Task.FromResult(policies);
 
-    public Task<bool> IsOneRunningAsync(NewFeature feature, CancellationToken cancellationToken) => Task.FromResult(false);
+    public Task<bool> IsOneRunningAsync(CancellationToken cancellationToken) => Task.FromResult(false);
 
-    public Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken) => Task.CompletedTask;
+    public Task ShutOutAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     public Task<CommandResult> CreateAsync(CreateApprovalCommand command) => creates.HandleAsync(command, default);
 

@@ -3,10 +3,7 @@ using Approvals.Testing;
 
 namespace Approvals.Cli.Tests.Running;
 
-/// <summary>
-/// Nothing that this version's clients send on their own prevents the previous release from starting. Earlier releases start after the
-/// migrations are reverted.
-/// </summary>
+/// <summary>Nothing that this version's clients send on their own prevents the previous release from starting.</summary>
 [Trait("Tier", "System")]
 public sealed class RollbackAfterUseTests
 {
@@ -17,14 +14,10 @@ public sealed class RollbackAfterUseTests
         ("PYTHONPATH", Path.Combine(Built.Root, "clients/python/src")),
     ];
 
-    [Theory]
-    [InlineData("0.3.0", 43)]
-    [InlineData("0.4.0", 47)]
-    [InlineData("0.5.0", 52)]
-    [InlineData("0.6.0", null)]
-    public async Task Release_starts_again_after_ordinary_work_with_the_new_clients(string version, int? revertTo)
+    [Fact]
+    public async Task Previous_release_starts_again_after_ordinary_work_with_the_new_clients()
     {
-        var released = ReleasedServer.Of(version);
+        var released = ReleasedServer.Previous;
         var service = new RealService { Assembly = released };
         await service.InitializeAsync();
         try
@@ -46,14 +39,6 @@ public sealed class RollbackAfterUseTests
             }
 
             await service.KillAsync();
-            if (revertTo is not null)
-            {
-                var database = service.Settings["Database__ConnectionString"];
-                var revert = $"dotnet '{Built.Host}' db migrate --to {revertTo} --allow-data-loss";
-                var reverted = await scripts.RunAsync(revert, ("Database__ConnectionString", database));
-                reverted.Exit.ShouldBe(0, reverted.Error);
-            }
-
             await StartAsync(service, released);
 
             foreach (var id in ids)

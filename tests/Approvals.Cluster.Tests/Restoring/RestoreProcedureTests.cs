@@ -187,7 +187,7 @@ public sealed class RestoreProcedureTests
     [InlineData("sqlite", false)]
     [InlineData("postgres", true)]
     [InlineData("postgres", false)]
-    public async Task Roll_back_to_an_earlier_release(string provider, bool isFromBackup)
+    public async Task Roll_back_to_the_previous_release(string provider, bool isFromBackup)
     {
         await using var site = await Installation.CreateAsync(provider);
         var restrictions = await UpgradeAndRestrictAsync(site, provider);
@@ -196,7 +196,7 @@ public sealed class RestoreProcedureTests
         if (isFromBackup)
             await RestoreAsync(site, provider, hasPrevious: true);
         await site.RunAsync(Manual.StepsOf("upgrade.md", "Revert database migrations").Single());
-        await site.StartAsync(ReleasedServer.Of("0.4.0"));
+        await site.StartAsync(ReleasedServer.Previous);
 
         await restrictions.ShouldHoldAsync(site.Node, isComplete: true);
     }
@@ -204,16 +204,16 @@ public sealed class RestoreProcedureTests
     [Theory]
     [InlineData("sqlite")]
     [InlineData("postgres")]
-    public async Task Earlier_release_is_kept_out_after_an_incomplete_restore(string provider)
+    public async Task Previous_release_keeps_approvals_expired_after_an_incomplete_restore(string provider)
     {
         await using var site = await Installation.CreateAsync(provider);
-        await UpgradeAndRestrictAsync(site, provider);
+        var restrictions = await UpgradeAndRestrictAsync(site, provider);
         await RestoreAsync(site, provider, hasPrevious: false);
 
-        var revert = Manual.StepsOf("upgrade.md", "Revert database migrations").Single();
-        (await Should.ThrowAsync<InvalidOperationException>(() => site.RunAsync(revert))).Message.ShouldContain("incomplete restores");
-        await Should.ThrowAsync<InvalidOperationException>(() => site.StartAsync(ReleasedServer.Of("0.4.0")));
-        await Eventually.Async(() => site.Node.Output.Contains("requires schema version", StringComparison.Ordinal));
+        await site.RunAsync(Manual.StepsOf("upgrade.md", "Revert database migrations").Single());
+        await site.StartAsync(ReleasedServer.Previous);
+
+        await restrictions.ShouldHoldAsync(site.Node, isComplete: false);
     }
 
     private static async Task RecoverWithNodeUpAsync(int? timeoutMs)
@@ -242,7 +242,7 @@ public sealed class RestoreProcedureTests
 
     private static async Task<LostRestrictions> UpgradeAndRestrictAsync(Installation site, string provider)
     {
-        await site.StartAsync(ReleasedServer.Of("0.4.0"));
+        await site.StartAsync(ReleasedServer.Previous);
         var restrictions = await LostRestrictions.PrepareAsync(site.Node);
         await BackUpAsync(site, provider);
         await site.StopAsync();

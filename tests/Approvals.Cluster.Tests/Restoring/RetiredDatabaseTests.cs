@@ -24,27 +24,23 @@ public sealed class RetiredDatabaseTests
     private static readonly Person Ci = Person.Of("ci", "requester");
 
     [Theory]
-    [InlineData("sqlite", "0.1.0", "unused")]
-    [InlineData("postgres", "0.1.0", "unused")]
-    [InlineData("sqlite", "0.2.0", "unused")]
-    [InlineData("postgres", "0.3.0", "unused")]
-    [InlineData("sqlite", "0.4.0", "unused")]
-    [InlineData("postgres", "0.5.0", "unused")]
-    [InlineData("sqlite", "0.6.0", "used")]
-    [InlineData("postgres", "0.6.0", "used")]
-    public async Task Earlier_release_starts_on_its_replaced_database_only_after_the_answer(string provider, string release, string answer)
+    [InlineData("sqlite", "unused")]
+    [InlineData("postgres", "unused")]
+    [InlineData("sqlite", "used")]
+    [InlineData("postgres", "used")]
+    public async Task Previous_release_starts_on_its_replaced_database_only_after_the_answer(string provider, string answer)
     {
         await using var site = await Installation.CreateAsync(provider);
-        await site.StartAsync(ReleasedServer.Of(release));
+        await site.StartAsync(ReleasedServer.Previous);
         var approved = await LostRestrictions.ApproveAsync(site.Node);
         await site.StopAsync();
 
         (await site.RunAsync(provider == "sqlite" ? RestoreSqliteAndMoveBack : RestorePostgres)).ShouldContain("database is retired");
 
-        await ShouldRefuseAsync(site, ReleasedServer.Of(release));
+        await ShouldRefuseAsync(site, ReleasedServer.Previous);
         await ShouldRefuseAsync(site, HostProcess.CurrentAssembly);
         await site.RunAsync($"approvals-server db reactivate --successor {answer}");
-        await site.StartAsync(ReleasedServer.Of(release));
+        await site.StartAsync(ReleasedServer.Previous);
         var read = await Ci.GetAsync(site.Node.Client, approved);
         read.Text(answer == "used" ? "effectiveStatus" : "status").ShouldBe(answer == "used" ? "expired" : "approved");
     }

@@ -144,10 +144,8 @@ public sealed class InvitationTests
             ConnectionString = provider == "sqlite" ? $"Data Source={directory.FullName}/old.db" : await PreparedDatabase.OnPostgresAsync(),
         };
         await using (var services = new ServiceCollection().AddStorage(database).BuildServiceProvider())
-        {
             await services.GetRequiredService<ISchema>().PrepareAsync(default);
-            await services.GetRequiredService<ISchema>().RevertAsync(31, allowDataLoss: false, default);
-        }
+        await EarlierDatabase.UseSchemaAsync(provider, database.ConnectionString, 31);
 
         (string, string)[] settings = [("Database:Provider", provider), ("Database:ConnectionString", database.ConnectionString)];
         await using (var site = await StartAsync("sqlite", settings))

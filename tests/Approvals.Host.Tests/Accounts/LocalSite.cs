@@ -109,7 +109,7 @@ internal sealed class LocalSite(BrowserTestHost host) : IAsyncDisposable
     public async Task<object?> SqlAsync(string sql)
     {
         await using System.Data.Common.DbConnection connection = Database.Provider == "sqlite"
-            ? new SqliteConnection(Database.ConnectionString + ";Pooling=False").WithSha256()
+            ? new SqliteConnection(Database.ConnectionString + ";Pooling=False")
             : new NpgsqlConnection(Database.ConnectionString + ";Pooling=false");
         await connection.OpenAsync();
         await using var command = connection.CreateCommand();

@@ -185,22 +185,6 @@ public sealed class PasskeyAccountTests
         StoredPasskeys Of(string name) => new(server.Site, name);
     }
 
-    [MatrixTheory]
-    [InlineData("sqlite", "Sqlite")]
-    [InlineData("postgres", "Postgres")]
-    public async Task Undo_script_leaves_no_password_for_Forgot_password_to_replace(string provider, string folder)
-    {
-        await using var site = await StartAsync(provider);
-        await JoinAsync(site, Ann);
-        await JoinAsync(site, Bob, "key1");
-        var script = Path.Combine(AppContext.BaseDirectory, $"../../../../../src/Approvals.Storage/{folder}/Undo/0051_passkeys.sql");
-
-        await site.SqlAsync(await File.ReadAllTextAsync(script));
-
-        (await site.SqlAsync("SELECT string_agg(name, ',') FROM local_accounts WHERE password_id IS NULL")).ShouldBe("user:" + Bob);
-        (await site.SqlAsync("SELECT count(*) FROM account_changes WHERE coalesce(exact_type, type) LIKE 'passkey%'")).ShouldBe(0L);
-    }
-
     [Fact]
     public async Task Doctor_fails_if_the_passkeys_do_not_work_at_the_public_URL()
     {

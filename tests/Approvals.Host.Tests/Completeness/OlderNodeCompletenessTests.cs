@@ -1,9 +1,10 @@
 using System.Reflection;
 using Approvals.Application.Cluster;
 using Approvals.Application.Commands;
+using Approvals.Application.Gateway;
 using Approvals.Application.Reading;
 using Approvals.Domain;
-using Approvals.Domain.Requests;
+using Approvals.Domain.Principals;
 
 namespace Approvals.Host.Tests.Completeness;
 
@@ -18,17 +19,8 @@ public sealed class OlderNodeCompletenessTests
     /// <summary>The additions that the previous release never sees or can safely ignore, each with the reason.</summary>
     private static readonly Dictionary<string, string> Harmless = new(StringComparer.Ordinal);
 
-    /// <summary>For each other addition, or new use of a known name: its requirement, and the call without which it cannot occur.</summary>
-    private static readonly Dictionary<string, (SchemaRequirement Requirement, Func<IOlderVersions, Task> Call)> Guarded =
-        new(StringComparer.Ordinal)
-        {
-            ["ReleaseRun of the own run"] =
-                (new(NewFeature.OwnRelease, PreventsRollback: false), older => SendAsync(older, ReleaseOf(OwnId))),
-        };
-
-    public static TheoryData<string> GuardedNames => [.. Guarded.Keys];
-
-    private static Guid OwnId => EventExamples.Approved.Id;
+    /// <summary>For each other addition, or new use of a known name: the call without which it cannot occur.</summary>
+    private static readonly Dictionary<string, Func<IOlderVersions, Task>> Guarded = new(StringComparer.Ordinal);
 
     private static IEnumerable<string> Commands =>
         typeof(ApprovalCommand).GetNestedTypes().Where(type => type.IsSubclassOf(typeof(ApprovalCommand))).Select(type => type.Name);
@@ -42,20 +34,25 @@ public sealed class OlderNodeCompletenessTests
     [Fact]
     public void Every_new_policy_field_has_a_decision() => ShouldBeDecided(PolicyExamples.Fields, PreviousRelease.PolicyFields);
 
-    [Theory]
-    [MemberData(nameof(GuardedNames))]
-    public async Task Guarded_call_is_refused_while_an_older_node_is_running(string name)
+    [Fact]
+    public async Task Guarded_call_is_refused_while_an_older_node_is_running()
     {
-        var (requirement, call) = Guarded[name];
         var older = new RunningOlderNode();
 
-        await Should.ThrowAsync<OlderVersionException>(() => call(older), $"The call for {name} has no guard. {Recipe}.");
-
-        older.Required.ShouldBe(requirement);
+        await Should.ThrowAsync<OlderVersionException>(() => CheckReleaseAsync(older, PolicyExample.Requester));
+        foreach (var (name, call) in Guarded)
+            await Should.ThrowAsync<OlderVersionException>(() => call(older), $"The call for {name} has no guard. {Recipe}.");
     }
 
     [Fact]
-    public void Release_of_another_run_needs_no_newer_nodes() => RequiredSchema.Of(OwnId, ReleaseOf(Guid.NewGuid())).ShouldBeNull();
+    public async Task Refused_command_does_not_prevent_a_rollback()
+    {
+        var stranger = new Caller(Principal.User("stranger"), [], Roles.None);
+
+        var result = await CheckReleaseAsync(new RunningOlderNode(), stranger);
+
+        result.ShouldNotBeNull().Refusal.ShouldNotBeNull();
+    }
 
     private static void ShouldBeDecided(IEnumerable<string> current, string[] previous)
     {
@@ -66,16 +63,13 @@ public sealed class OlderNodeCompletenessTests
         previous.Except(current, StringComparer.Ordinal).ShouldBeEmpty("The previous release can still send or store these.");
     }
 
-    private static ApprovalCommand.ReleaseRun ReleaseOf(Guid running) => new(PolicyExample.Requester, running, "It died");
-
-    /// <summary>Sends a command to an approved request. There is no gateway, because the guard must stop the command first.</summary>
-    private static async Task SendAsync(IOlderVersions older, ApprovalCommand command)
+    /// <summary>Checks a command on an approved request as if it had a requirement.</summary>
+    private static Task<CommandResult?> CheckReleaseAsync(IOlderVersions older, Caller caller)
     {
-        var reader = DispatchProxy.Create<IApprovalReader, ApprovedRequestReader>();
-        var resolver = new CommandResolver(people: null!, MinimumPolicy.None);
-        var schema = new CommandSchemaGuard(reader, older);
-        var service = new ApprovalCommandService(null!, reader, resolver, schema, null!, null!, null!, null!, null!, null!, null!);
-        await service.SendAsync(OwnId, command, CancellationToken.None);
+        var id = EventExamples.Approved.Id;
+        var release = new ApprovalCommand.ReleaseRun(caller, id, "It died");
+        var guard = new CommandSchemaGuard(DispatchProxy.Create<IApprovalReader, ApprovedRequestReader>(), older);
+        return guard.CheckAsync(id, release, SchemaRequirement.NoOlderNodeAgain, caller, CancellationToken.None);
     }
 
     /// <summary>Answers each <c>FindAsync</c> with the same approved request.</summary>
@@ -86,18 +80,8 @@ public sealed class OlderNodeCompletenessTests
 
     private sealed class RunningOlderNode : IOlderVersions
     {
-        public SchemaRequirement? Required { get; private set; }
+        public Task<bool> IsOneRunningAsync(CancellationToken cancellationToken) => Task.FromResult(true);
 
-        public Task<bool> IsOneRunningAsync(NewFeature feature, CancellationToken cancellationToken)
-        {
-            Required = new(feature, PreventsRollback: false);
-            return Task.FromResult(true);
-        }
-
-        public Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken)
-        {
-            Required = new(feature);
-            return Task.FromException(new OlderVersionException());
-        }
+        public Task ShutOutAsync(CancellationToken cancellationToken) => Task.FromException(new OlderVersionException());
     }
 }

@@ -1,6 +1,6 @@
 namespace Approvals.Host.Tests.Completeness;
 
-/// <summary>The names that version 0.6.0 knows. Add to these lists only when a newer version becomes the previous release.</summary>
+/// <summary>The names that version 0.7.0 knows. Add to these lists only when a newer version becomes the previous release.</summary>
 internal static class PreviousRelease
 {
     public static readonly string[] Commands =

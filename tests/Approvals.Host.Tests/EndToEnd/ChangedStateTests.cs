@@ -1,5 +1,4 @@
 using System.Net;
-using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Data.Sqlite;
 
@@ -62,7 +61,6 @@ public sealed class ChangedStateTests(ChangedStateTests.SharedService shared) : 
     private async Task ExecuteAsync(string sql)
     {
         await using var connection = new SqliteConnection(shared.Database);
-        connection.WithSha256();
         await connection.OpenAsync();
         await using var command = connection.CreateCommand();
         command.CommandText = sql;

@@ -25,14 +25,14 @@ public sealed partial class StoredFormatTests
     [Theory]
     [InlineData("sqlite")]
     [InlineData("postgres")]
-    public async Task Rollback_restores_the_schema_of_version_0_6_0(string provider)
+    public async Task Rollback_restores_the_schema_of_the_previous_release(string provider)
     {
-        var database = await RestoreAsync(8, provider);
+        var database = await RestoreAsync(9, provider);
         var released = await SchemaAsync(provider, database);
 
         await MigrateAsync(provider, database);
         released.Except(await SchemaAsync(provider, database)).ShouldNotBeEmpty("the upgrade drops indexes");
-        await MigrateAsync(provider, database, "--to", "56");
+        await MigrateAsync(provider, database, "--to", "59");
 
         (await SchemaAsync(provider, database)).ShouldBe(released);
     }

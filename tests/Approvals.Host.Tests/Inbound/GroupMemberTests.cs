@@ -5,7 +5,6 @@ using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Approvals.Application.Accounts;
-using Approvals.Application.Journal;
 using Approvals.Channels.Email;
 using Approvals.Channels.Slack;
 using Approvals.Channels.Tests.Slack;
@@ -218,10 +217,8 @@ public sealed partial class GroupMemberTests(GroupMemberTests.Site site) : IClas
     {
         var directory = Directory.CreateTempSubdirectory("approvals-upgraded-");
         var file = PreparedDatabase.OnSqlite(directory.FullName);
-        var database = new DatabaseOptions { ConnectionString = file, TimeLimits = TestTimeLimits.High };
         (await DoctorAsync(file)).ShouldNotContain("Channels:Default");
-        await using (var storage = new ServiceCollection().AddStorage(database).BuildServiceProvider())
-            await storage.GetRequiredService<ISchema>().RevertAsync(35, allowDataLoss: false, default);
+        await EarlierDatabase.UseSchemaAsync("sqlite", file, 35);
 
         await using (var upgraded = new Service("sqlite", file, site.Settings))
         {

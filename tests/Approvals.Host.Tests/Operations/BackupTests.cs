@@ -84,13 +84,10 @@ public sealed partial class BackupTests : IDisposable
         await ShouldHaveAsync(Postgres(server, moved), acknowledged);
         await ShellAsync(Command("--successor unused"));
 
-        // The administration log has the entries of the restore, which a rollback this far removes.
-        var rollback = Command("--to 47").Replace("--to 47", "--to 28 --allow-data-loss", StringComparison.Ordinal);
-        (await ShellAsync(rollback)).ShouldContain("0029_delivery_crashes rolled back");
-        (await ShellAsync(Command("--to 47").Replace("--to 47", "--to 1", StringComparison.Ordinal))).ShouldContain("0002_audit_roots rolled back");
+        (await ShellAsync(Command("--to 59"))).ShouldContain("0060_previous_release rolled back");
         var migrated = await ShellAsync(Command("--dry-run"));
-        migrated.ShouldContain("0002_audit_roots would be applied\n");
-        migrated.ShouldContain("0002_audit_roots applied\n");
+        migrated.ShouldContain("0060_previous_release would be applied\n");
+        migrated.ShouldContain("0060_previous_release applied\n");
     }
 
     [Fact]

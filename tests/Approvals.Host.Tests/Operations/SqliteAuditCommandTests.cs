@@ -1,7 +1,6 @@
 using System.Data.Common;
 using System.Globalization;
 using Approvals.Domain;
-using Approvals.Host.Tests.Support;
 using Approvals.Storage;
 using Approvals.Testing;
 using Microsoft.Data.Sqlite;
@@ -27,5 +26,5 @@ public sealed class SqliteAuditCommandTests : AuditCommandTests
     protected override string TimeLiteral(DateTimeOffset time) => time.ToUnixTimeMilliseconds().ToString(CultureInfo.InvariantCulture);
 
     protected override DbConnection Connect() =>
-        new SqliteConnection($"Data Source={Database.ConnectionString};Pooling=false").WithSha256();
+        new SqliteConnection($"Data Source={Database.ConnectionString};Pooling=false");
 }

@@ -1,5 +1,4 @@
 using Approvals.Application.Cluster;
-using Approvals.Application.Holds;
 using Approvals.Application.Journal;
 using Approvals.Host.Configuration;
 using Approvals.Host.Operations.Commands;
@@ -45,40 +44,22 @@ public sealed class DatabaseAdviceTests : IDisposable
         await using (var storage = new ServiceCollection().AddStorage(options).BuildServiceProvider())
         {
             await storage.GetRequiredService<ISchema>().PrepareAsync(default);
-            (await RollbackPlan.ReadAsync(storage, RollbackPlan.PreviousSchema, default)).ShouldBeNull();
+            (await RollbackPlan.ReadAsync(storage, default)).ShouldBeNull();
 
-            await storage.GetRequiredService<IOlderVersions>().ShutOutAsync(NewFeature.OwnRelease, default);
+            await storage.GetRequiredService<IOlderVersions>().ShutOutAsync(default);
 
-            var plan = await RollbackPlan.ReadAsync(storage, RollbackPlan.PreviousSchema, default);
-            plan.ShouldNotBeNull().Instructions().ShouldContain("run 'db migrate --to 56', which loses nothing");
+            var plan = await RollbackPlan.ReadAsync(storage, default);
+            plan.ShouldNotBeNull().Instructions().ShouldContain("run 'db migrate --to 59', which loses nothing");
         }
 
-        (await DoctorAsync(file)).ShouldContain("version 0.6.0 can no longer start on this database");
-    }
-
-    [Fact]
-    public async Task Doctor_names_the_schedules_that_the_previous_release_would_ignore()
-    {
-        var file = PreparedDatabase.OnSqlite(folder);
-        await using (var storage = new ServiceCollection().AddStorage(new() { ConnectionString = file }).BuildServiceProvider())
-        {
-            var schedule = Testing.TestFreezes.WeeklyAround(TimeProvider.System.GetUtcNow());
-            await storage.GetRequiredService<ISchema>().PrepareAsync(default);
-            await storage.GetRequiredService<IFreezeScheduleStore>().AddAsync(schedule, Testing.TestFreezes.Call, default);
-        }
-
-        var output = await DoctorAsync(file);
-
-        output.ShouldContain("version 0.6.0 can start on this database, but ignores: Freeze schedules (1)");
-        output.ShouldContain("no weekly freezes are planned after the last one");
-        output.ShouldNotContain("db migrate --to");
+        (await DoctorAsync(file)).ShouldContain("version 0.7.0 can no longer start on this database");
     }
 
     [Fact]
     public async Task Doctor_and_the_upgrade_guide_name_the_last_migration_of_the_previous_release()
     {
         var file = Path.Combine(folder, "released.db");
-        File.Copy(StoredFormatTests.PathOf(8, "sqlite.db"), file);
+        File.Copy(StoredFormatTests.PathOf(9, "sqlite.db"), file);
         await using (var released = new SqliteConnection($"Data Source={file};Pooling=false"))
             (await released.ExecuteScalarAsync<int>("SELECT max(version) FROM schema_migrations")).ShouldBe(RollbackPlan.PreviousSchema);
         var options = new DatabaseOptions { ConnectionString = file };
@@ -87,10 +68,7 @@ public sealed class DatabaseAdviceTests : IDisposable
 
         (await DoctorAsync(file)).ShouldContain($"version {RollbackPlan.PreviousRelease} can start on this database\n");
         (await File.ReadAllTextAsync(Repository.PathOf("docs/operate/upgrade.md")))
-            .ShouldContain($"{RollbackPlan.PreviousSchema} for {RollbackPlan.PreviousRelease}");
-        await storage.GetRequiredService<IOlderVersions>().ShutOutAsync(NewFeature.OwnRelease, default);
-        var plan = await RollbackPlan.ReadAsync(storage, schema: 52, default);
-        plan.ShouldNotBeNull().Instructions().ShouldContain("db migrate --to 52 --allow-data-loss'");
+            .ShouldContain($"db migrate --to {RollbackPlan.PreviousSchema}");
     }
 
     [Theory]

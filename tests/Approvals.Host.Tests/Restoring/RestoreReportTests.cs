@@ -44,7 +44,7 @@ public sealed class RestoreReportTests
         var backup = await server.BackUpAsync();
         await server.Site.SqlAsync($"INSERT INTO collected_decisions (approval_id, collected_by) VALUES ('{path[^36..]}', 'earlier run')");
         await server.StopAsync();
-        await server.RunAsync("db", "migrate", "--to", "43", "--allow-data-loss");
+        await Support.EarlierDatabase.UseSchemaAsync(provider, server.Database, 43);
 
         var output = await server.RestoreOnceAsync(backup);
 

@@ -158,7 +158,7 @@ public sealed class RetirementTests
         await successor.UseEmptyDatabaseAsync();
         await server.RunAsync("db", "copy", "--to", successor.Argument);
         await successor.UseEmptyDatabaseAsync();
-        string[] changes = ["db migrate", "db migrate --dry-run", "db migrate --to 56", "rebuild", "invite ann@example.com"];
+        string[] changes = ["db migrate", "db migrate --dry-run", "db migrate --to 59", "rebuild", "invite ann@example.com"];
 
         foreach (var command in changes.Select(change => change.Split(' ')).Append(["db", "copy", "--to", successor.Argument]))
         {

@@ -7,6 +7,7 @@ using Approvals.Application.Scim;
 using Approvals.Domain.People;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
+using Approvals.Storage.Preferences;
 using Approvals.Storage.Tests.Contract;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
@@ -14,7 +15,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Access;
 
-/// <summary>Permissions and preferences belong to a person id, and version 0.1.0 still finds them under each name.</summary>
+/// <summary>Permissions and preferences belong to a person id, and each of the person's names has a copy.</summary>
 public abstract class PersonKeyContract : JournalContract
 {
     private static readonly Principal Ann = Principal.User("ann");
@@ -28,8 +29,6 @@ public abstract class PersonKeyContract : JournalContract
     private IKnownPeopleStore Permissions => Services.GetRequiredService<IKnownPeopleStore>();
 
     private IPreferenceStore Preferences => Services.GetRequiredService<IPreferenceStore>();
-
-    private NameKeyedNode Older => new(Services.GetRequiredService<SqlDatabase>());
 
     [Fact]
     public async Task Person_has_one_record_under_all_names()
@@ -87,40 +86,43 @@ public abstract class PersonKeyContract : JournalContract
     }
 
     [Fact]
-    public async Task Older_node_sees_changes_under_every_current_name()
+    public async Task Changes_are_copied_to_every_current_name()
     {
         var ann = await PersonAsync("1", Ann, AnnMail);
         await ShowAsync(ann, 1, "security", "legal");
         await ShowAsync(ann, 2, "legal");
         await Preferences.PutAsync(ann, Away, default);
-        (await Older.ChangedAsync()).ShouldBe([Ann, AnnMail], ignoreOrder: true);
+        (await ChangedNamesAsync()).ShouldBe([Ann, AnnMail], ignoreOrder: true);
 
         await PersonAsync("1", AnnJones);
-        await OlderShouldSeeAsync([Ann, AnnMail, AnnJones], Away, "legal");
-        (await Older.FindOutOfOfficeAsync()).ShouldBe([Ann, AnnMail, AnnJones], ignoreOrder: true);
+        await CopiesShouldHaveAsync([Ann, AnnMail, AnnJones], Away, "legal");
+        var away = await Services.GetRequiredService<IAccessStore>().OutOfOfficeUsersAsync(approversOnly: true);
+        away.ShouldBe([Ann, AnnMail, AnnJones], ignoreOrder: true);
     }
 
     [Fact]
-    public async Task Older_node_sees_a_deactivation_under_every_name()
+    public async Task Deactivation_is_copied_to_every_name()
     {
         var ann = await PersonAsync("1", Ann, AnnMail);
         await ShowAsync(ann, 1, "security");
         await Services.GetRequiredService<IDirectoryUserStore>().SetActiveAsync((await Services.GetRequiredService<IPersonStore>().FindAsync(Ann, default))!, isActive: false);
-        (await Older.ChangedAsync()).ShouldBe([Ann, AnnMail], ignoreOrder: true);
-        await OlderShouldSeeAsync([Ann, AnnMail], PersonalPreferences.None);
+        (await ChangedNamesAsync()).ShouldBe([Ann, AnnMail], ignoreOrder: true);
+        await CopiesShouldHaveAsync([Ann, AnnMail], PersonalPreferences.None);
     }
 
     [Fact]
-    public async Task Changes_by_an_older_node_apply_to_the_person()
+    public async Task Newer_copies_apply_to_the_person()
     {
         var ann = await PersonAsync("1", Ann, AnnMail);
         await ShowAsync(ann, 1, "security", "legal");
         await Preferences.PutAsync(ann, Away, default);
         var token = (await LoadAsync(Ann)).Token;
 
-        await Older.RecordAsync(AnnMail, Rights(3, "legal"));
-        await Older.RecordAsync(Ann, KnownRights.OnlyRoles(Roles.Requester, Noon.AddMinutes(4), isDated: true));
-        await Older.PutPreferencesAsync(Ann, Berlin);
+        await RecordByNameAsync(AnnMail, Rights(3, "legal"));
+        await RecordByNameAsync(Ann, KnownRights.OnlyRoles(Roles.Requester, Noon.AddMinutes(4), isDated: true));
+        await Services.GetRequiredService<SqlDatabase>().Requests.ExecuteAsync(
+            "UPDATE user_preferences SET preferences = @text, updated_at = @at, away_until = NULL WHERE principal = @name",
+            new { text = PreferencesText.Of(Berlin), at = (await NowAsync()).AddSeconds(1), name = Ann.Text }, default);
         await ShouldHaveAsync(ann, Berlin, "legal");
         var loaded = await LoadAsync(Ann);
         loaded.Token.ShouldNotBe(token);
@@ -132,12 +134,12 @@ public abstract class PersonKeyContract : JournalContract
     }
 
     [Fact]
-    public async Task Credential_of_the_previous_holder_that_an_older_node_records_does_not_apply()
+    public async Task Credential_of_the_previous_holder_under_the_name_does_not_apply()
     {
         await PersonAsync("1", Ann);
         var next = await PersonAsync("2", Ann);
         await ShowAsync(next, 1, "sales");
-        await Older.RecordAsync(Ann, Rights(2, "security"));
+        await RecordByNameAsync(Ann, Rights(2, "security"));
         await ShouldHaveAsync(next, PersonalPreferences.None, "sales");
     }
 
@@ -145,28 +147,26 @@ public abstract class PersonKeyContract : JournalContract
     public async Task Older_credential_does_not_renew_the_trust_through_a_new_copy()
     {
         var ann = await PersonAsync("1", Ann, AnnMail);
-        await Older.RecordAsync(Ann, Rights(2, "security"));
+        await RecordByNameAsync(Ann, Rights(2, "security"));
         await Database.QueryAsync("UPDATE known_people SET seen_at = as_of");
         await ShowAsync(ann, 1, "security");
         (await Permissions.FindAsync(ann, default))!.Age.ShouldBeGreaterThan(TimeSpan.FromHours(1));
     }
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task Erasure_removes_the_record(bool isByOlderNode)
+    [Fact]
+    public async Task Erasure_removes_the_record()
     {
         var ann = await PersonAsync("1", Ann, AnnMail);
         await ShowAsync(ann, 1, "security");
         await Preferences.PutAsync(ann, Berlin, default);
         foreach (var name in new[] { Ann, AnnMail })
-            await (isByOlderNode ? Older.EraseAsync(name) : Services.GetRequiredService<IPersonalDataStore>().RemoveProfileAsync(name, default));
+            await Services.GetRequiredService<IPersonalDataStore>().RemoveProfileAsync(name, default);
         await Permissions.RecordAsync([new SeenPerson(ann, Rights(2, "security")) { IsRenewal = true }], default);
         (await KeysAsync()).ShouldBeEmpty();
     }
 
     [Fact]
-    public async Task Rollback_and_upgrade_lose_nothing()
+    public async Task Upgrade_makes_records_from_the_rows_under_the_names()
     {
         var schema = Services.GetRequiredService<ISchema>();
         var (ann, nameless) = (await PersonAsync("1", Ann, AnnMail), await PersonAsync("2", Bob));
@@ -177,10 +177,12 @@ public abstract class PersonKeyContract : JournalContract
         }
 
         var next = await PersonAsync("3", Bob);
-        await schema.RevertAsync(28, allowDataLoss: false, default);
-        await OlderShouldSeeAsync([Ann, AnnMail], Berlin, "security");
-        (await KeysAsync()).ShouldNotContain($"uuid:{ann.PersonId}");
-        await Older.RecordAsync(AnnMail, Rights(2, "legal"));
+        await RecordByNameAsync(AnnMail, Rights(2, "legal"));
+        await Database.UseSchemaAsync(28);
+        await Database.QueryAsync($"""
+            DELETE FROM known_people WHERE person = '{PersonKeys.Of(ann)}';
+            DELETE FROM user_preferences WHERE principal = '{PersonKeys.Of(ann)}'
+            """);
 
         await schema.PrepareAsync(default);
         await Services.FinishRebuildsAsync();
@@ -191,14 +193,14 @@ public abstract class PersonKeyContract : JournalContract
     }
 
     [Fact]
-    public async Task Concurrent_writes_of_both_versions_keep_the_newest_credential()
+    public async Task Concurrent_writes_by_id_and_by_name_keep_the_newest_credential()
     {
         var ann = await PersonAsync("1", Ann, AnnMail);
         await Task.WhenAll(Enumerable.Range(0, 30).Select(minute => (minute % 3) switch
         {
             0 => ShowAsync(ann, minute, $"g{minute}"),
-            1 => Older.RecordAsync(Ann, Rights(minute, $"g{minute}")),
-            _ => Older.RecordAsync(AnnMail, Rights(minute, $"g{minute}")),
+            1 => RecordByNameAsync(Ann, Rights(minute, $"g{minute}")),
+            _ => RecordByNameAsync(AnnMail, Rights(minute, $"g{minute}")),
         }));
         await ShouldHaveAsync(ann, PersonalPreferences.None, "g29");
     }
@@ -206,6 +208,15 @@ public abstract class PersonKeyContract : JournalContract
     private static KnownRights Rights(int minute, params string[] groups) => new(groups.Select(Principal.Group).ToHashSet(), Roles.Approver, Noon.AddMinutes(minute), IsDated: true);
 
     private Task ShowAsync(UserKey user, int minute, params string[] groups) => Permissions.RecordAsync([new SeenPerson(user, Rights(minute, groups))], default);
+
+    /// <summary>Writes only the copy under the name.</summary>
+    private Task RecordByNameAsync(Principal name, KnownRights rights) => Permissions.RecordAsync([new SeenPerson(name, rights)], default);
+
+    private async Task<IEnumerable<Principal>> ChangedNamesAsync()
+    {
+        var rows = await Database.QueryAsync("SELECT person FROM known_people WHERE changed_at IS NOT NULL");
+        return rows.Select(row => Principal.Parse((string)row[0]!));
+    }
 
     private Task<Versioned<PersonAccess>> LoadAsync(Principal name) => Services.GetRequiredService<IPersonStore>().LoadAsync(new PersonQuery(name), default);
 
@@ -231,12 +242,15 @@ public abstract class PersonKeyContract : JournalContract
         (await Permissions.FindAsync(user, default)).ShouldBeNull();
     }
 
-    private async Task OlderShouldSeeAsync(Principal[] names, PersonalPreferences preferences, params string[] groups)
+    private async Task CopiesShouldHaveAsync(Principal[] names, PersonalPreferences preferences, params string[] groups)
     {
         foreach (var name in names)
         {
-            (await Older.FindPreferencesAsync(name)).ShouldBe(preferences);
-            (await Older.FindRightsAsync(name)).ShouldNotBeNull().Groups.Select(group => group.Name).ShouldBe(groups, ignoreOrder: true);
+            var copies = await Services.GetRequiredService<IPreferenceReader>().FindAllAsync([name.Text], default);
+            copies.GetValueOrDefault(name.Text, PersonalPreferences.None).ShouldBe(preferences);
+            var stored = await Services.GetRequiredService<SqlDatabase>().Requests.QueryAsync(
+                "SELECT groups FROM known_people WHERE person = @Text", new { name.Text }, row => row.Texts(0), default);
+            stored.ShouldHaveSingleItem().Select(group => Principal.Parse(group).Name).ShouldBe(groups, ignoreOrder: true);
         }
     }
 }

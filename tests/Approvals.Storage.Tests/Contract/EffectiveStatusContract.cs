@@ -95,9 +95,6 @@ public abstract class EffectiveStatusContract : JournalContract
         var history = Services.GetRequiredService<IRelatedRequests>();
         (await history.FindRestoreAsync(pending, default)).ShouldBe(((Approval.Decided)(await LoadAsync(earlier.Id))!).ValidUntil!.Value);
         (await history.FindRestoreAsync(laterPending, default)).ShouldBeNull();
-        var schema = Services.GetRequiredService<ISchema>();
-        var refusal = await Should.ThrowAsync<DataLossException>(() => schema.RevertAsync(49, allowDataLoss: false, default));
-        refusal.Losses.ShouldHaveSingleItem().Count.ShouldBe(1);
     }
 
     [Theory]
@@ -108,9 +105,10 @@ public abstract class EffectiveStatusContract : JournalContract
         var earlier = await StoreYesterdayAsync(null, Approve);
         await RestoreAsync(isComplete);
         var schema = Services.GetRequiredService<ISchema>();
-        await schema.RevertAsync(47, allowDataLoss: true, default);
+        await Database.UseSchemaAsync(47);
 
         await schema.PrepareAsync(default);
+        await Services.FinishRebuildsAsync();
 
         await ShouldHaveStatusAsync(earlier, expected);
     }
@@ -158,7 +156,7 @@ public abstract class EffectiveStatusContract : JournalContract
     {
         var revoked = await StoreYesterdayAsync(null, Approve, Revoke);
         var schema = Services.GetRequiredService<ISchema>();
-        await schema.RevertAsync(35, allowDataLoss: false, default);
+        await Database.UseSchemaAsync(35);
         await DropRevocationAsync(revoked.Id);
 
         await schema.PrepareAsync(default);

@@ -1,8 +1,6 @@
 using Approvals.Application.AdminLog;
 using Approvals.Application.Holds;
-using Approvals.Application.Journal;
 using Approvals.Domain.Holds;
-using Approvals.Storage.Migrations;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -63,23 +61,6 @@ public abstract class FreezeScheduleContract : CommandContract
         (await Schedules.ListAsync(default)).ShouldBeEmpty();
         (await OpenAsync()).ShouldHaveSingleItem().Id.ShouldBe(incident);
         (await LoggedAsync("freeze.schedule-removed"), await LoggedAsync("freeze.lifted")).ShouldBe((1, occurrences));
-    }
-
-    [Fact]
-    public async Task Previous_release_can_start_but_a_rollback_names_the_schedule_and_keeps_its_freezes()
-    {
-        await AddAsync();
-        var occurrences = (await OpenAsync()).Count;
-        var schema = Services.GetRequiredService<ISchema>();
-
-        var plan = (await RollbackPlan.ReadAsync(Services, RollbackPlan.PreviousSchema, default)).ShouldNotBeNull();
-        plan.IsRequired.ShouldBeFalse();
-        plan.Instructions().ShouldContain("--allow-data-loss', which loses: Freeze schedules (1)");
-        await Should.ThrowAsync<DataLossException>(() => schema.RevertAsync(RollbackPlan.PreviousSchema, allowDataLoss: false, default));
-        await schema.RevertAsync(RollbackPlan.PreviousSchema, allowDataLoss: true, default);
-        await schema.PrepareAsync(default);
-
-        (await OpenAsync()).Count(freeze => freeze.ScheduleId is null).ShouldBe(occurrences);
     }
 
     protected async Task<FreezeSchedule> AddAsync() =>

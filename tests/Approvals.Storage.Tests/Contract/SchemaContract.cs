@@ -1,3 +1,4 @@
+using Approvals.Application.Cluster;
 using Approvals.Application.Journal;
 using Approvals.Storage.Migrations;
 using Approvals.Storage.Tests.Support;
@@ -46,33 +47,42 @@ public abstract class SchemaContract : JournalContract
     {
         var schema = Services.GetRequiredService<ISchema>();
         (await OldestAdmittedAsync()).ShouldBe(RollbackPlan.PreviousSchema);
-        await schema.RevertAsync(47, allowDataLoss: false, default);
+        await Database.UseSchemaAsync(47);
 
         await schema.PrepareAsync(default);
 
         (await OldestAdmittedAsync()).ShouldBe(RollbackPlan.PreviousSchema);
-        (await RollbackPlan.ReadAsync(Services, RollbackPlan.PreviousSchema, default)).ShouldBeNull();
+        (await RollbackPlan.ReadAsync(Services, default)).ShouldBeNull();
     }
 
     [Fact]
-    public async Task Rollback_admits_its_target_and_no_earlier_release()
+    public async Task Rollback_admits_the_previous_release_and_no_earlier_one()
     {
-        foreach (var target in new[] { 56, 52, 28, 3 })
-        {
-            await Services.GetRequiredService<ISchema>().RevertAsync(target, allowDataLoss: true, default);
-            (await OldestAdmittedAsync()).ShouldBe(target);
-        }
+        await Services.GetRequiredService<IOlderVersions>().ShutOutAsync(default);
+        (await OldestAdmittedAsync()).ShouldBe(RollbackPlan.PreviousSchema + 1);
+
+        await Services.GetRequiredService<ISchema>().RevertAsync(RollbackPlan.PreviousSchema, allowDataLoss: false, default);
+
+        (await OldestAdmittedAsync()).ShouldBe(RollbackPlan.PreviousSchema);
     }
 
-    /// <summary>Version 0.6.0 only deletes the rows of the migrations that it reverts.</summary>
     [Fact]
-    public async Task Further_rollback_by_the_older_release_admits_no_release_before_its_target()
+    public async Task Declared_loss_is_reported_only_if_the_database_has_such_records()
     {
-        await Services.GetRequiredService<ISchema>().RevertAsync(56, allowDataLoss: false, default);
+        var undo = new Migration(9999, "requests", """
+            -- Loses: Requests
+            -- Effect: They are gone.
+            -- Count: SELECT count(*) FROM approval_requests
+            -- Loses: Freezes
+            -- Effect: They end.
+            -- Count: SELECT count(*) FROM freezes
+            """);
+        await CreatedAsync();
 
-        await Database.QueryAsync("DELETE FROM schema_migrations WHERE version > 52");
+        var losses = await Services.GetRequiredService<SqlDatabase>().Requests.ReadAsync(
+            connection => DeclaredLoss.CountAsync(connection, [undo], default), default);
 
-        (await OldestAdmittedAsync()).ShouldBe(52);
+        losses.ShouldBe([new DataLoss("9999_requests", "Requests", "They are gone.", 1)]);
     }
 
     [Fact]
@@ -97,7 +107,8 @@ public abstract class SchemaContract : JournalContract
     {
         await ApplyNewerAsync("CREATE TABLE added_later (id integer)");
         var schema = Services.GetRequiredService<ISchema>();
-        (await Should.ThrowAsync<SchemaException>(schema.RevertAsync(1, allowDataLoss: true, default))).Message.ShouldContain("9999");
+        var rollback = schema.RevertAsync(RollbackPlan.PreviousSchema, allowDataLoss: true, default);
+        (await Should.ThrowAsync<SchemaException>(rollback)).Message.ShouldContain("9999");
         (await schema.CompareAsync(default)).Missing.ShouldBeEmpty();
     }
 

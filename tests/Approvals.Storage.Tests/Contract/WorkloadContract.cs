@@ -1,8 +1,6 @@
-using Approvals.Application.Journal;
 using Approvals.Application.PersonalData;
 using Approvals.Application.Reading;
 using Approvals.Domain;
-using Approvals.Domain.Conditions;
 using Approvals.Domain.Json;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -63,22 +61,6 @@ public abstract class WorkloadContract : JournalContract
         var page = await Services.GetRequiredService<IPersonalDataStore>().FindAsync(Principal.User(name), Guid.Empty, default);
 
         page.Approvals.ShouldBe(isFound ? [new PersonOccurrence(approval.Id, true)] : []);
-    }
-
-    [Fact]
-    public async Task Rollback_counts_workloads_and_claim_conditions_but_not_a_context_that_resembles_them()
-    {
-        await CreateAsync(Key, change: request => request with { Context = new("""{"workload":{"run":"a"},"claim":"/ref"}""") });
-        await CreateAsync(First);
-        await CreateAsync(Second);
-        var condition = new Condition { Claim = "/ref", Op = "eq", Value = new RawJson("\"main\"") };
-        await CreateAsync(Key, change: request => request with { AutoApprove = condition });
-
-        var refusal = await Should.ThrowAsync<DataLossException>(
-            Services.GetRequiredService<ISchema>().RevertAsync(42, allowDataLoss: false, default));
-
-        refusal.Losses.Select(loss => (loss.Data, loss.Count)).ShouldBe(
-            [("The verified claims and the run of requests from workloads", 2L), ("Requests with `claim` conditions", 1L)]);
     }
 
     private static IEnumerable<Guid> IdsOf(ApprovalList list) => list.Items.Select(approval => approval.Id);

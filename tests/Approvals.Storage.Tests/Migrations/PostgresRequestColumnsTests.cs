@@ -13,6 +13,13 @@ public sealed class PostgresRequestColumnsTests : RequestColumnsContract
 {
     private string ConnectionString => ((PostgresDatabaseOf)Database).ConnectionString + ";Pooling=false";
 
+    protected override string ObjectsSql => """
+        SELECT indexname::text, indexdef FROM pg_indexes WHERE tablename = 'approval_requests'
+        UNION ALL SELECT tgname::text, pg_get_triggerdef(oid) FROM pg_trigger WHERE tgrelid = 'approval_requests'::regclass ORDER BY 1
+        """;
+
+    private SupersededObjects Superseded => Services.GetServices<IRebuild>().OfType<SupersededObjects>().Single();
+
     protected override async Task<Database> NewDatabaseAsync() => await PostgresDatabaseOf.NewAsync();
 
     [Fact]
@@ -60,34 +67,44 @@ public sealed class PostgresRequestColumnsTests : RequestColumnsContract
     public async Task Damaged_request_gets_empty_columns(string request)
     {
         await ApprovedAsync();
+        await Database.UseSchemaAsync(WithoutColumns);
+        // With a workflow, an index of that schema would refuse the request.
+        await Database.QueryAsync($"UPDATE approval_requests SET request = '{request}', workflow_id = NULL");
 
-        await Database.QueryAsync($"UPDATE approval_requests SET request = '{request}'");
+        await Schema.PrepareAsync(default);
 
         (await CountAsync("context_key = '' AND concurrency IS NULL")).ShouldBe(1);
     }
 
     [Fact]
-    public async Task Indexes_that_read_the_json_are_dropped_after_the_last_older_node_has_stopped()
+    public async Task Triggers_stay_until_the_fill_has_ended()
     {
-        await ShouldHaveOnlyThePolicyIndexAsync();
-        await Schema.RevertAsync(RollbackPlan.PreviousSchema, allowDataLoss: false, default);
-        var ofOlderNode = await JsonIndexesAsync();
-        await Database.QueryAsync($"""
-            INSERT INTO cluster_nodes (id, state, version, schema_version, started_at, heartbeat_at, armed, akka_address, akka_uid)
-            VALUES ('older', 'up', '0.6.0', {RollbackPlan.PreviousSchema}, now(), now() + interval '1 hour', 0, 'akka.tcp://older', 1)
-            """);
+        await ApprovedAsync();
+        await MigrateWithoutFillAsync();
+
+        (await Superseded.AdvanceAsync(default)).ShouldBe(RebuildStep.Busy);
+
         await Schema.PrepareAsync(default);
-        var superseded = Services.GetServices<IRebuild>().OfType<SupersededIndexes>().Single();
+        (await CountAsync("concurrency = 'ida'")).ShouldBe(1);
+    }
 
-        (await superseded.AdvanceAsync(default)).ShouldBe(RebuildStep.WaitsForOlderNodes);
-        ofOlderNode.Count.ShouldBe(7);
-        (await JsonIndexesAsync()).ShouldBe(ofOlderNode);
+    [Fact]
+    public async Task Drop_of_the_triggers_gives_way_to_an_open_transaction_and_is_repeated()
+    {
+        await Schema.RevertAsync(RollbackPlan.PreviousSchema, allowDataLoss: false, default);
+        await Database.QueryAsync("DROP INDEX approval_requests_policy");
+        await Schema.PrepareAsync(default);
+        await using var other = new NpgsqlConnection(ConnectionString);
+        await other.OpenAsync();
+        await other.ExecuteAsync("BEGIN; LOCK approval_requests IN ROW EXCLUSIVE MODE", null, default);
 
-        await Database.QueryAsync("UPDATE cluster_nodes SET state = 'gone'");
-        (await superseded.AdvanceAsync(default)).ShouldBe(RebuildStep.Complete);
-        await ShouldHaveOnlyThePolicyIndexAsync();
-        (await superseded.PendingAsync(default)).ShouldBeNull();
-        (await RollbackPlan.ReadAsync(Services, RollbackPlan.PreviousSchema, default)).ShouldBeNull();
+        (await Superseded.AdvanceAsync(default)).ShouldBe(RebuildStep.Busy);
+        await ApprovedAsync();
+        await other.ExecuteAsync("COMMIT", null, default);
+
+        await Services.FinishRebuildsAsync();
+        (await JsonReadersAsync()).ShouldBeEmpty();
+        (await Superseded.PendingAsync(default)).ShouldBeNull();
     }
 
     [Fact]
@@ -101,7 +118,7 @@ public sealed class PostgresRequestColumnsTests : RequestColumnsContract
 
         (await services.GetRequiredService<IRebuildStatus>().PendingAsync(default)).ShouldBeEmpty();
         var ofOwner = await Services.GetRequiredService<IRebuildStatus>().PendingAsync(default);
-        ofOwner.ShouldHaveSingleItem().Name.ShouldBe(SupersededIndexes.Name);
+        ofOwner.ShouldHaveSingleItem().Name.ShouldBe(SupersededObjects.Name);
     }
 
     [Fact]
@@ -121,11 +138,6 @@ public sealed class PostgresRequestColumnsTests : RequestColumnsContract
         refusal.Message.ShouldContain("postgres owns them");
     }
 
-    protected override Task ForbidTriggersAsync() => Database.QueryAsync("""
-        CREATE OR REPLACE FUNCTION fill_request_columns() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'forbidden'; END $$;
-        CREATE OR REPLACE FUNCTION fill_group_columns() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'forbidden'; END $$
-        """);
-
     /// <returns>The connection string of a role that can use the tables, but does not own them.</returns>
     private async Task<string> NewRoleAsync()
     {
@@ -142,19 +154,9 @@ public sealed class PostgresRequestColumnsTests : RequestColumnsContract
 
     private async Task MigrateWithoutFillAsync()
     {
-        await Schema.RevertAsync(RollbackPlan.PreviousSchema, allowDataLoss: false, default);
+        await Database.UseSchemaAsync(WithoutColumns);
         await using var connection = new NpgsqlConnection(ConnectionString);
         await connection.OpenAsync();
         await Migration.UpgradeAsync(connection, Services.GetRequiredService<SqlDatabase>(), progress: null, default);
-    }
-
-    /// <summary>Version 0.6.0 needs this index for its statistics, and cannot build it again.</summary>
-    private async Task ShouldHaveOnlyThePolicyIndexAsync() =>
-        (await JsonIndexesAsync()).ShouldHaveSingleItem().ShouldStartWith("CREATE INDEX approval_requests_policy ON");
-
-    private async Task<List<string>> JsonIndexesAsync()
-    {
-        var indexes = await Database.QueryAsync("SELECT indexdef FROM pg_indexes WHERE schemaname = 'public' ORDER BY indexname");
-        return [.. indexes.Select(index => (string)index[0]!).Where(StoredJson.IsReadBy)];
     }
 }

@@ -45,7 +45,7 @@ public sealed class PostgresUpgradeTests : JournalContract
     public async Task Upgrade_works_with_a_publication_for_all_tables(int from)
     {
         await CreatedAsync();
-        await Schema.RevertAsync(from, allowDataLoss: true, default);
+        await Database.UseSchemaAsync(from);
         await Database.QueryAsync("UPDATE approval_search_version SET version = 3");
         await Database.QueryAsync($"ALTER TABLE approval_search_version REPLICA IDENTITY DEFAULT; {Publish}");
         var plan = Services.GetRequiredService<IUpgradePlan>();
@@ -79,7 +79,7 @@ public sealed class PostgresUpgradeTests : JournalContract
     public async Task Index_build_lets_writes_through_and_replaces_the_index_of_an_interrupted_build()
     {
         var approval = await CreatedAsync();
-        await Schema.RevertAsync(35, allowDataLoss: false, default);
+        await Database.UseSchemaAsync(35);
         await Schema.PrepareAsync(default);
         (await Index.PendingAsync(default)).ShouldNotBeNull();
 
@@ -113,7 +113,7 @@ public sealed class PostgresUpgradeTests : JournalContract
         var ofNewDatabase = (await Database.QueryAsync(Indexes)).Select(row => row[0]).ToList();
         var approval = await CreatedAsync();
         (await AppendAsync(CommandSteps.Next(approval, await NowAsync(), Some.Cancel()))).ShouldBeTrue();
-        await Schema.RevertAsync(52, allowDataLoss: false, default);
+        await Database.UseSchemaAsync(52);
         var ofRelease = (await Database.QueryAsync(Indexes)).Select(row => row[0]).ToList();
 
         await Schema.PrepareAsync(default);

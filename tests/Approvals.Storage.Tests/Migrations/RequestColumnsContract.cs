@@ -1,22 +1,24 @@
-using System.Data.Common;
 using System.Globalization;
 using Approvals.Application.Journal;
 using Approvals.Domain;
 using Approvals.Domain.Json;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Reporting;
 using Approvals.Domain.Requests;
 using Approvals.Storage.Migrations;
 using Approvals.Storage.Tests.Contract;
+using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Migrations;
 
-/// <summary>The server, the trigger and the upgrade write the same columns.</summary>
+/// <summary>The server and the upgrade write the same columns, and the upgrade leaves nothing that reads the JSON of a request.</summary>
 public abstract class RequestColumnsContract : CommandContract
 {
+    /// <summary>The last migration of version 0.6.0.</summary>
+    protected const int WithoutColumns = 56;
+
     private const string Columns = """
         context_key, files_key, policy_name, job_id, initiator, concurrency, group_key, order_at, valid_for_ms, window_end,
         is_administration, excludes_reset_accounts
@@ -44,53 +46,63 @@ public abstract class RequestColumnsContract : CommandContract
 
     protected ISchema Schema => Services.GetRequiredService<ISchema>();
 
-    /// <summary>Makes the triggers fail if their bodies run.</summary>
-    protected abstract Task ForbidTriggersAsync();
+    /// <summary>Selects the name and the definition of each index and trigger of <c>approval_requests</c>.</summary>
+    protected abstract string ObjectsSql { get; }
 
     [Fact]
-    public async Task Trigger_and_upgrade_compute_the_values_that_the_server_writes()
+    public async Task Upgrade_computes_the_values_that_the_server_writes()
     {
         await CreateVariedAsync(ColumnFill.MaxRows + 50);
         var written = await ValuesAsync();
         foreach (var column in Columns.Split(',', StringSplitOptions.TrimEntries))
             (await CountAsync($"{column} IS NOT NULL")).ShouldBePositive(column);
 
-        await Database.QueryAsync("UPDATE approval_requests SET context_key = NULL, job_id = 'stale', valid_for_ms = -1");
-        (await ValuesAsync()).ShouldBe(written);
-
-        await Schema.RevertAsync(RollbackPlan.PreviousSchema, allowDataLoss: false, default);
+        await Database.UseSchemaAsync(WithoutColumns);
         await Schema.PrepareAsync(default);
         (await ValuesAsync()).ShouldBe(written);
     }
 
     [Fact]
-    public async Task No_write_of_this_version_runs_a_trigger()
+    public async Task Nothing_reads_the_json_of_a_request_in_a_new_database() => (await JsonReadersAsync()).ShouldBeEmpty();
+
+    [Theory]
+    [InlineData(34)]
+    [InlineData(WithoutColumns)]
+    public async Task Upgrade_drops_the_triggers_and_indexes_that_read_the_json_after_the_fill(int from)
     {
-        await ForbidTriggersAsync();
+        await ApprovedAsync();
+        await Database.UseSchemaAsync(from);
 
-        await CreateVariedAsync(20);
-        var id = await ApprovedAsync();
-        await RunAsync(id, new ApprovalCommand.Start(Some.Requester, "run") { ReportsResult = true });
-        await RunAsync(id, new ApprovalCommand.ReportResult(Some.Requester, ResultOutcome.Succeeded));
+        await Schema.PrepareAsync(default);
+        await Services.FinishRebuildsAsync();
 
-        var refusal = await Should.ThrowAsync<DbException>(Database.QueryAsync("UPDATE approval_requests SET request = '{}'"));
-        refusal.Message.ShouldContain("forbidden");
+        (await CountAsync("concurrency = 'ida'")).ShouldBe(1);
+        (await JsonReadersAsync()).ShouldBeEmpty();
     }
 
     [Fact]
-    public async Task Erasure_by_either_version_leaves_no_personal_data_in_the_columns()
+    public async Task Rollback_restores_the_triggers_whether_or_not_they_were_dropped()
     {
-        var (own, older) = (await ApprovedAsync(), await ApprovedAsync());
-        const string HasData = "initiator = 'user:ida@example.com' OR coalesce(concurrency, group_key, files_key) IS NOT NULL";
-        (await CountAsync(HasData)).ShouldBe(2);
+        await Schema.RevertAsync(RollbackPlan.PreviousSchema, allowDataLoss: false, default);
+        var restored = await JsonReadersAsync();
+        restored.ShouldContain("approval_requests_fill");
+        await Services.GetRequiredService<SqlDatabase>().Unlimited.TransactionAsync(
+            connection => Migration.UpgradeAsync(connection, Services.GetRequiredService<SqlDatabase>(), progress: null, default), default);
 
-        await RunAsync(own, new ApprovalCommand.Erase(Some.Operator, "Requested", Ida));
+        await Schema.RevertAsync(RollbackPlan.PreviousSchema, allowDataLoss: false, default);
+
+        (await JsonReadersAsync()).ShouldBe(restored);
+    }
+
+    [Fact]
+    public async Task Erasure_leaves_no_personal_data_in_the_columns()
+    {
+        var id = await ApprovedAsync();
+        const string HasData = "initiator = 'user:ida@example.com' OR coalesce(concurrency, group_key, files_key) IS NOT NULL";
         (await CountAsync(HasData)).ShouldBe(1);
 
-        await Database.QueryAsync($"""
-            UPDATE approval_requests SET request = (SELECT request FROM approval_requests WHERE id = {Database.Literal(own)})
-            WHERE id = {Database.Literal(older)}
-            """);
+        await RunAsync(id, new ApprovalCommand.Erase(Some.Operator, "Requested", Ida));
+
         (await CountAsync(HasData)).ShouldBe(0);
     }
 
@@ -100,12 +112,13 @@ public abstract class RequestColumnsContract : CommandContract
         const int Total = 2 * ColumnFill.MaxRows + 10;
         var now = await NowAsync();
         await AppendAllAsync(Enumerable.Range(0, Total).Select(_ => CommandSteps.Create(Guid.CreateVersion7(), now)));
-        await Schema.RevertAsync(RollbackPlan.PreviousSchema, allowDataLoss: false, default);
+        await Database.UseSchemaAsync(WithoutColumns);
         using var stop = new CancellationTokenSource();
 
         await Should.ThrowAsync<OperationCanceledException>(Schema.PrepareAsync(stop.Token, (_, _) => stop.Cancel()));
 
         (await Schema.CompareAsync(default)).Missing.ShouldBe([$"request columns ({ColumnFill.MaxRows} of {Total} requests filled)"]);
+        (await JsonReadersAsync()).ShouldContain("approval_requests_fill");
         var reports = new List<string>();
         var resumed = await Schema.PrepareAsync(default, (count, what) => reports.Add($"{count} {what}"));
         resumed.Missing.ShouldBe([ColumnFill.Name]);
@@ -119,11 +132,19 @@ public abstract class RequestColumnsContract : CommandContract
     {
         var id = await ApprovedAsync();
         await RunAsync(id, new ApprovalCommand.Start(Some.Requester, "run"));
-        await Schema.RevertAsync(RollbackPlan.PreviousSchema, allowDataLoss: true, default);
+        await Database.UseSchemaAsync(WithoutColumns);
 
         await Schema.PrepareAsync(default);
 
         (await Database.QueryAsync("SELECT CAST(newest_id AS text) FROM start_groups")).ShouldHaveSingleItem()[0].ShouldBe(id.ToString());
+    }
+
+    protected async Task<List<string>> JsonReadersAsync()
+    {
+        var objects = await Database.QueryAsync(ObjectsSql);
+        return [.. objects.Where(row => row[1] is string sql && IsReader(sql)).Select(row => (string)row[0]!)];
+
+        static bool IsReader(string sql) => StoredJson.IsReadBy(sql) || sql.Contains("approval_requests_fill", StringComparison.Ordinal);
     }
 
     protected async Task<long> CountAsync(string condition) =>

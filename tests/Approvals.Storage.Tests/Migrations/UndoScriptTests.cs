@@ -7,15 +7,17 @@ namespace Approvals.Storage.Tests.Migrations;
 public sealed partial class UndoScriptTests
 {
     /// <summary>Tables and columns that no count needs to name: bookkeeping, and parts of a record that is counted as a whole.</summary>
-    private static readonly string[] Uncounted =
-    [
-        "access_versions", "compatible_from", "schema_version", "directory_position", "directory_deletions", "directory_members", "run", "host", "questions_per_hour", "calls_per_hour",
-        "completed_setup", "sign_in_attempts", "frontier", "search_rebuild", "policy_notice_plans", "policy_notice_reads", "admin_settings",
-        "notification_reads", "secret_settings", "is_issuer_verified", "server_availability", "passkey_challenges", "server_heartbeat",
-        "database_origin", "retention_progress", "group_key", "order_at", "schedule_id", "newest_id", "filled_revision", "column_fill",
-        "context_key", "files_key", "policy_name", "job_id", "initiator", "concurrency", "valid_for_ms", "window_end", "is_administration",
-        "excludes_reset_accounts", "rewrites",
-    ];
+    private static readonly string[] Uncounted = [];
+
+    [Fact]
+    public void Exactly_the_migrations_after_the_previous_release_have_undo_scripts()
+    {
+        foreach (var dialect in new[] { SqlDialect.Postgres, SqlDialect.Sqlite })
+        {
+            var added = Migration.Of(dialect, "Migrations").Where(migration => migration.Version > RollbackPlan.PreviousSchema);
+            Migration.Of(dialect, "Undo").Select(undo => undo.ToString()).ShouldBe(added.Select(migration => migration.ToString()));
+        }
+    }
 
     [Fact]
     public void Both_databases_declare_the_same_losses() => LossesOf(SqlDialect.Sqlite).ShouldBe(LossesOf(SqlDialect.Postgres));

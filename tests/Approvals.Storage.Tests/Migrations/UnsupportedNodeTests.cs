@@ -21,11 +21,12 @@ public sealed class UnsupportedNodeTests : JournalContract
     [Theory]
     [InlineData(14, null)]
     [InlineData(52, 52)]
-    [InlineData(56, 52)]
+    [InlineData(56, 56)]
+    [InlineData(59, 56)]
     [InlineData(56, null)]
     public async Task Upgrade_is_refused_until_the_node_has_stopped(int schema, int? nodeSchema)
     {
-        await Schema.RevertAsync(schema, allowDataLoss: true, default);
+        await Database.UseSchemaAsync(schema);
         await RegisterAsync(nodeSchema);
         var missing = (await Schema.CompareAsync(default)).Missing;
 
@@ -53,8 +54,8 @@ public sealed class UnsupportedNodeTests : JournalContract
     [Fact]
     public async Task Silent_node_does_not_prevent_the_upgrade_and_is_removed_when_it_returns()
     {
-        await Schema.RevertAsync(52, allowDataLoss: false, default);
-        await RegisterAsync(52);
+        await Database.UseSchemaAsync(56);
+        await RegisterAsync(56);
         var time = new FakeTimeProvider();
         await using var upgrading = Database.Compose(time);
 
@@ -91,7 +92,7 @@ public sealed class UnsupportedNodeTests : JournalContract
     private async Task ShouldRefuseAsync(Task upgrade)
     {
         var refusal = await Should.ThrowAsync<SchemaException>(WithHeartbeatsAsync(upgrade));
-        refusal.Message.ShouldContain("node old is running a version before 0.6.0");
+        refusal.Message.ShouldContain("node old is running a version before 0.7.0");
         refusal.Message.ShouldContain(UnsupportedNodes.Remedy);
     }
 

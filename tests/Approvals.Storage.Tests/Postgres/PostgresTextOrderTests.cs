@@ -36,7 +36,7 @@ public sealed class PostgresTextOrderTests : IAsyncLifetime
     {
         await using var services = await database.OpenAsync();
         var schema = services.GetRequiredService<ISchema>();
-        (await schema.RevertAsync(14, allowDataLoss: false, default)).ShouldContain("0015_key_collation");
+        await database.UseSchemaAsync(14);
         (await UpdateOrderAsync(services)).ShouldContain("approval_requests_key");
         await schema.PrepareAsync(default);
         (await UpdateOrderAsync(services)).ShouldBeEmpty();
@@ -47,7 +47,7 @@ public sealed class PostgresTextOrderTests : IAsyncLifetime
     {
         await using var services = await database.OpenAsync();
         var schema = services.GetRequiredService<ISchema>();
-        await schema.RevertAsync(14, allowDataLoss: false, default);
+        await database.UseSchemaAsync(14);
         await database.QueryAsync("""
             INSERT INTO approval_requests (id, requester, priority, allow_self_approval, created_at, workflow_id, title, request, version, stage, escalation_level, status, updated_at, state, head_hash)
             SELECT gen_random_uuid(), 'user:ci', 1, false, now(), 'deploy', 'Deploy', '{}', 1, 0, 0, 'pending', now(), '{}', '' FROM generate_series(1, 100);

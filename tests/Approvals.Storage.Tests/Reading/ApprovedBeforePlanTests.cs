@@ -13,10 +13,12 @@ public sealed class ApprovedBeforePlanTests
 {
     /// <summary>A workflow with 20,000 requests. One of a hundred is for production.</summary>
     private const string Seed = """
-        INSERT INTO approval_requests (id, requester, priority, allow_self_approval, created_at, workflow_id, title, request, version, stage, escalation_level, status, updated_at, decided_at, state, head_hash)
-        SELECT md5(i::text)::uuid, 'user:ci', 1, false, now(), 'deploy', 'Deploy', json_build_object(
-            'context', '{"log":"\u0000"}'::json, 'jobId', CASE WHEN i % 100 = 0 THEN 'production' WHEN i % 100 < 50 THEN 'staging' END), 1, 0, 0,
-          CASE WHEN i % 3 = 0 THEN 'rejected' ELSE 'approved' END, now(), now(), '{}', ''
+        INSERT INTO approval_requests (
+          id, requester, priority, allow_self_approval, created_at, workflow_id, title, request, version, stage, escalation_level, status,
+          updated_at, decided_at, state, head_hash, job_id)
+        SELECT md5(i::text)::uuid, 'user:ci', 1, false, now(), 'deploy', 'Deploy', '{}', 1, 0, 0,
+          CASE WHEN i % 3 = 0 THEN 'rejected' ELSE 'approved' END, now(), now(), '{}', '',
+          CASE WHEN i % 100 = 0 THEN 'production' WHEN i % 100 < 50 THEN 'staging' END
         FROM generate_series(1, 20000) i;
         ANALYZE;
         """;

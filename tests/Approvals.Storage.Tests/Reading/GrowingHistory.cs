@@ -15,7 +15,7 @@ internal sealed class GrowingHistory(Database database) : IAsyncDisposable
     public const int Seconds = 30_000;
 
     private readonly DbConnection connection = database is SqliteFile file
-        ? new SqliteConnection($"Data Source={file.Path};Pooling=False").WithSha256()
+        ? new SqliteConnection($"Data Source={file.Path};Pooling=False")
         : new NpgsqlConnection(((PostgresDatabaseOf)database).ConnectionString + ";Pooling=false");
 
     public DbConnection Connection => connection;
@@ -37,7 +37,7 @@ internal sealed class GrowingHistory(Database database) : IAsyncDisposable
             CASE WHEN i % 2000 = 0 THEN 'pending' WHEN i % 500 = 0 THEN 'rejected' ELSE 'approved' END AS status,
             CASE WHEN i % 2000 = 0 THEN NULL WHEN i % 1500 = 0 THEN 'timeout' ELSE 'votes' END AS cause,
             CASE WHEN i % 2000 <> 0 THEN i + 600 END AS decided,
-            '{"policy":{"name":"deploy"},"validForMs":1000,"initiator":"user:ida"}' AS request, 'user:ida' AS initiator
+            'deploy' AS policy, 1000 AS valid_for_ms, 'user:ida' AS initiator
             """);
         await ExecuteAsync("""
             INSERT INTO approval_votes (approval_id, at, principal, verdict)
@@ -101,7 +101,7 @@ internal sealed class GrowingHistory(Database database) : IAsyncDisposable
             seconds,
             """
             'service:agent' AS requester, 1 AS priority, 'session' AS workflow, 'git' AS word, 'approved' AS status, 'auto' AS cause,
-            i AS decided, '{"policy":{"name":"agent"},"initiator":"user:dev"}' AS request, 'user:dev' AS initiator
+            i AS decided, 'agent' AS policy, CAST(NULL AS bigint) AS valid_for_ms, 'user:dev' AS initiator
             """);
         if (Dialect == SqlDialect.Postgres)
             await ExecuteAsync("VACUUM ANALYZE approval_requests, approval_assignees, approval_search, approval_votes, approval_audit_log");
@@ -119,9 +119,9 @@ internal sealed class GrowingHistory(Database database) : IAsyncDisposable
             SELECT i, {{id}} AS id, {{columns}} FROM n WHERE {{seconds}};
             INSERT INTO approval_requests (
               id, requester, priority, allow_self_approval, created_at, workflow_id, title, request, version, stage, escalation_level,
-              status, updated_at, decided_at, cause, state, head_hash)
-            SELECT id, requester, priority, false, {{created}}, workflow, word, request, 1, 0, 0,
-              status, {{created}}, {{decided}}, cause, 'null', '' FROM added;
+              status, updated_at, decided_at, cause, state, head_hash, context_key, policy_name, valid_for_ms, initiator)
+            SELECT id, requester, priority, false, {{created}}, workflow, word, '{}', 1, 0, 0,
+              status, {{created}}, {{decided}}, cause, 'null', '', '', policy, valid_for_ms, initiator FROM added;
             INSERT INTO approval_assignees (approval_id, open, priority, created_at, decided_at, principal)
             SELECT id, decided IS NULL, priority, {{created}}, {{decided}}, 'group:developers' FROM added
             UNION ALL SELECT id, false, priority, {{created}}, {{decided}}, initiator FROM added;

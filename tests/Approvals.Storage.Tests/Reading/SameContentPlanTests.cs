@@ -12,10 +12,10 @@ public sealed class SameContentPlanTests
 {
     private const string Seed = """
         INSERT INTO approval_requests (id, requester, priority, allow_self_approval, created_at, title, request, version, stage,
-          escalation_level, status, cause, updated_at, decided_at, state, head_hash)
-        SELECT md5(i::text)::uuid, 'user:ci', 1, false, now(), 'Deploy',
-          json_build_object('contextHash', 'sha256:' || md5(i::text), 'context', json_build_object('commandFiles', repeat('x', i % 200))),
-          1, 0, 0, CASE WHEN i % 3 = 0 THEN 'rejected' ELSE 'approved' END, 'votes', now(), now() + i * interval '1 s', '{}', ''
+          escalation_level, status, cause, updated_at, decided_at, state, head_hash, context_key, files_key)
+        SELECT md5(i::text)::uuid, 'user:ci', 1, false, now(), 'Deploy', '{}',
+          1, 0, 0, CASE WHEN i % 3 = 0 THEN 'rejected' ELSE 'approved' END, 'votes', now(), now() + i * interval '1 s', '{}', '',
+          left(md5(i::text), 16), left(md5((i % 200)::text), 16)
         FROM generate_series(1, 20000) i;
         ANALYZE;
         """;

@@ -11,10 +11,12 @@ public sealed class SupersededPlanTests
 {
     /// <summary>A requester with 20,000 requests. Half of them have one of ten concurrencies, and one of a hundred is pending.</summary>
     private const string Seed = """
-        INSERT INTO approval_requests (id, requester, priority, allow_self_approval, created_at, workflow_id, title, request, version, stage, escalation_level, status, updated_at, decided_at, state, head_hash)
-        SELECT md5(i::text)::uuid, 'service:ci', 1, false, now() - i * interval '1 minute', 'deploy', 'Deploy',
-          '{"context":{"log":"\u0000"}' || CASE WHEN i % 2 = 0 THEN ',"concurrency":"' || i % 10 || '"' ELSE '' END || '}', 1, 0, 0,
-          CASE WHEN i % 100 = 0 THEN 'pending' ELSE 'approved' END, now(), CASE WHEN i % 100 <> 0 THEN now() END, '{}', ''
+        INSERT INTO approval_requests (
+          id, requester, priority, allow_self_approval, created_at, workflow_id, title, request, version, stage, escalation_level, status,
+          updated_at, decided_at, state, head_hash, concurrency, order_at)
+        SELECT md5(i::text)::uuid, 'service:ci', 1, false, now() - i * interval '1 minute', 'deploy', 'Deploy', '{}', 1, 0, 0,
+          CASE WHEN i % 100 = 0 THEN 'pending' ELSE 'approved' END, now(), CASE WHEN i % 100 <> 0 THEN now() END, '{}', '',
+          CASE WHEN i % 2 = 0 THEN (i % 10)::text END, CASE WHEN i % 2 = 0 THEN now() - i * interval '1 minute' END
         FROM generate_series(1, 20000) i;
         INSERT INTO collected_decisions (approval_id) SELECT id FROM approval_requests;
         ANALYZE;

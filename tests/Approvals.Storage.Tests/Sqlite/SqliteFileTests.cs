@@ -17,9 +17,9 @@ public sealed class SqliteFileTests
     public async Task Sqlite_file_is_upgraded_only_after_its_server_has_stopped()
     {
         await using var file = new SqliteFile();
-        await using (var older = await file.OpenAsync())
+        await using (await file.OpenAsync())
         {
-            await older.GetRequiredService<ISchema>().RevertAsync(52, allowDataLoss: false, default);
+            await file.UseSchemaAsync(52);
             var before = await file.AllValuesAsync();
             var time = new FakeTimeProvider();
             await using var newer = file.Compose(time);

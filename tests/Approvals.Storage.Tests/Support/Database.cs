@@ -1,3 +1,4 @@
+using System.Data.Common;
 using System.Globalization;
 using Approvals.Actors.Audit;
 using Approvals.Application;
@@ -19,6 +20,13 @@ public abstract class Database : IAsyncDisposable
 
     public abstract Task<IReadOnlyList<IReadOnlyList<object?>>> QueryAsync(string sql);
 
+    /// <summary>Keeps the rows, but in the schema that the migrations up to this one create.</summary>
+    public async Task UseSchemaAsync(int version)
+    {
+        await using var connection = NewConnection();
+        await EarlierSchema.ReplaceAsync(connection, version);
+    }
+
     /// <summary>The text of every column of every table, one value per line.</summary>
     public async Task<string> AllValuesAsync()
     {
@@ -33,6 +41,8 @@ public abstract class Database : IAsyncDisposable
     }
 
     protected abstract string TablesSql { get; }
+
+    protected abstract DbConnection NewConnection();
 
     /// <summary>The SQL literal for an id.</summary>
     public virtual string Literal(Guid id) => $"'{id:D}'";
@@ -67,7 +77,7 @@ public abstract class Database : IAsyncDisposable
         shared = null;
     }
 
-    protected static IReadOnlyList<IReadOnlyList<object?>> Rows(System.Data.Common.DbDataReader reader)
+    protected static IReadOnlyList<IReadOnlyList<object?>> Rows(DbDataReader reader)
     {
         var rows = new List<IReadOnlyList<object?>>();
         while (reader.Read())

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Data.Common;
 using Approvals.Testing;
 using Npgsql;
 
@@ -74,6 +75,8 @@ public sealed class PostgresDatabaseOf : Database
         new() { Provider = DatabaseOptions.Postgres, ConnectionString = ConnectionString, QueueCapacity = queueCapacity, TimeLimits = TimeLimits };
 
     protected override string TablesSql => "SELECT tablename::text FROM pg_tables WHERE schemaname = 'public'";
+
+    protected override DbConnection NewConnection() => new NpgsqlConnection(ConnectionString + ";Pooling=false");
 
     public override async Task<IReadOnlyList<IReadOnlyList<object?>>> QueryAsync(string sql)
     {

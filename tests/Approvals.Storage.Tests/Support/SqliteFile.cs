@@ -1,3 +1,4 @@
+using System.Data.Common;
 using Approvals.Application.Journal;
 using Approvals.Testing;
 using Microsoft.Data.Sqlite;
@@ -31,10 +32,13 @@ public sealed class SqliteFile : Database
 
     protected override string TablesSql => "SELECT name FROM sqlite_master WHERE type = 'table'";
 
+    protected override DbConnection NewConnection() =>
+        new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = Path, Pooling = false }.ConnectionString);
+
     public override async Task<IReadOnlyList<IReadOnlyList<object?>>> QueryAsync(string sql)
     {
-        await using var connection = new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = Path, Pooling = false }.ConnectionString);
-        await connection.WithSha256().OpenAsync();
+        await using var connection = NewConnection();
+        await connection.OpenAsync();
         await using var command = connection.CreateCommand();
 #pragma warning disable CA2100 // The tests write the SQL themselves, so it has no text from outside.
         command.CommandText = sql;

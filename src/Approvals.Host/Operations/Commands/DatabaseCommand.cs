@@ -3,6 +3,7 @@ using Approvals.Application.Audit;
 using Approvals.Application.Journal;
 using Approvals.Storage;
 using Approvals.Storage.Backups;
+using Approvals.Storage.Migrations;
 
 namespace Approvals.Host.Operations.Commands;
 
@@ -21,7 +22,11 @@ internal static class DatabaseCommand
     private static Command Migrate(CommandContext context)
     {
         var dryRun = new Option<bool>("--dry-run") { Description = "List pending migrations and rebuilds without running them." };
-        var version = new Option<int?>("--to") { Description = "Roll back all migrations after this one so that an older server version can start. Stop the server first." };
+        var version = new Option<int?>("--to")
+        {
+            Description = $"Roll back all migrations after this one. Use {RollbackPlan.PreviousSchema} to return to version "
+                + $"{RollbackPlan.PreviousRelease}. Stop the server first.",
+        };
         var allowDataLoss = new Option<bool>("--allow-data-loss") { Description = "With --to: roll back even if that removes data or leaves approvals that the older version cannot read." };
         var command = new Command("migrate", "Apply pending migrations and rebuilds.") { dryRun, version, allowDataLoss };
         command.SetAction((parsed, cancellationToken) => context.RunAsync(async () =>

@@ -10,7 +10,7 @@ internal static class RollbackCheck
     public static async Task<Finding> RunAsync(IServiceProvider storage, CancellationToken cancellationToken)
     {
         const string Release = $"version {RollbackPlan.PreviousRelease}";
-        var plan = await RollbackPlan.ReadAsync(storage, RollbackPlan.PreviousSchema, cancellationToken);
+        var plan = await RollbackPlan.ReadAsync(storage, cancellationToken);
         var finding = plan switch
         {
             null => Finding.Ok(Part, $"{Release} can start on this database"),

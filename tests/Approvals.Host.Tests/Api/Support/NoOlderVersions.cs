@@ -4,7 +4,7 @@ namespace Approvals.Host.Tests.Api.Support;
 
 internal sealed class NoOlderVersions : IOlderVersions
 {
-    public Task<bool> IsOneRunningAsync(NewFeature feature, CancellationToken cancellationToken) => Task.FromResult(false);
+    public Task<bool> IsOneRunningAsync(CancellationToken cancellationToken) => Task.FromResult(false);
 
-    public Task ShutOutAsync(NewFeature feature, CancellationToken cancellationToken) => Task.CompletedTask;
+    public Task ShutOutAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 }

@@ -1,2 +1,0 @@
--- Loses nothing.
-DROP INDEX IF EXISTS approval_audit_log_revoked;

@@ -1,2 +1,0 @@
--- Loses nothing.
-SELECT 1;

@@ -1,2 +1,0 @@
--- Loses nothing.
-DROP TABLE database_origin;

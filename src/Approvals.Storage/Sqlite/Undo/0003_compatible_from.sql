@@ -1,2 +1,0 @@
--- Loses nothing.
-ALTER TABLE schema_migrations DROP COLUMN compatible_from

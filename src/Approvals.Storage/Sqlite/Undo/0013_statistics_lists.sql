@@ -1,2 +1,0 @@
--- Loses nothing.
--- Only PostgreSQL has the function that this changed.

@@ -1,2 +1,0 @@
--- Loses nothing.
--- Only PostgreSQL compares texts by the order of a language.

@@ -1,2 +1,0 @@
--- Loses nothing.
-DROP INDEX approval_notifications_due

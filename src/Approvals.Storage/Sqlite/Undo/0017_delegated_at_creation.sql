@@ -1,2 +1,0 @@
--- Loses nothing.
--- The older program works with the added rows.

@@ -1,2 +1,0 @@
--- Loses nothing.
-ALTER TABLE audit_roots DROP COLUMN frontier;

@@ -1,2 +1,0 @@
--- Loses nothing.
-DROP TABLE server_heartbeat;

@@ -1,0 +1,59 @@
+using Approvals.Cluster.Tests.Restoring;
+using Approvals.Cluster.Tests.Support;
+using Approvals.Testing;
+
+namespace Approvals.Cluster.Tests;
+
+/// <summary>The previous release works on a database that this version has upgraded completely.</summary>
+[Collection("Under load")]
+[Trait("Tier", "System")]
+public sealed class PreviousReleaseTests
+{
+    private static readonly Person Ci = Person.Of("ci", "requester");
+    private static readonly Person Ann = Person.Of("ann", "approver");
+
+    private static string PreviousServer => $"dotnet '{ReleasedServer.Previous}'";
+
+    [Theory]
+    [InlineData("sqlite")]
+    [InlineData("postgres")]
+    public async Task Previous_release_starts_without_a_rollback_and_reverts_its_own_migrations_after_one(string provider)
+    {
+        await using var site = await Installation.CreateAsync(provider);
+        await site.RunAsync($"{PreviousServer} db migrate; approvals-server db migrate");
+
+        await site.StartAsync(ReleasedServer.Previous);
+        var older = await ApproveAsync(site.Node.Client);
+        var newer = await ApproveAsync(site.Node.Client);
+        (await Ci.PostAsync(site.Node.Client, newer + "/start", key: "run")).Status.ShouldBe(200);
+        await ShouldListAsSupersededAsync(site.Node.Client, older);
+        await site.StopAsync();
+        (await site.RunAsync("approvals-server db migrate --dry-run")).ShouldNotContain("index layout");
+
+        // This reverts the migrations that created the dropped triggers and indexes.
+        await site.RunAsync($"approvals-server db migrate --to 59; {PreviousServer} rebuild --check");
+        (await site.RunAsync($"{PreviousServer} db migrate --to 56")).ShouldContain("0059_request_columns rolled back");
+        await site.StartAsync();
+        await ShouldListAsSupersededAsync(site.Node.Client, older);
+        await site.StopAsync();
+        await site.RunAsync("approvals-server db migrate; approvals-server db migrate --to 59");
+        (await site.RunAsync($"{PreviousServer} db migrate --to 28 --allow-data-loss")).ShouldContain("0034_routing rolled back");
+    }
+
+    private static async Task<string> ApproveAsync(HttpClient node)
+    {
+        var created = await Ci.PostAsync(node, "/api/approvals", new { title = "Deploy", concurrency = "production" });
+        var path = "/api/approvals/" + created.Text("id");
+        (await Ann.PostAsync(node, path + "/approve")).Text("status").ShouldBe("approved");
+        return path;
+    }
+
+    /// <summary>The list finds the request through the columns that the triggers used to fill.</summary>
+    private static async Task ShouldListAsSupersededAsync(HttpClient node, string path)
+    {
+        var list = await Ci.GetAsync(node, "/api/approvals/history?effectiveStatus=superseded");
+        list.Status.ShouldBe(200, list.Body.ToString());
+        var listed = list.Body!.Value.GetProperty("items").EnumerateArray().ShouldHaveSingleItem();
+        path.ShouldEndWith(listed.GetProperty("id").GetString()!);
+    }
+}
