@@ -39,14 +39,6 @@ def wait_and_start(server: Server, path: str) -> float:
     return time.perf_counter()
 
 
-def wait_collect_and_check(server: Server, path: str) -> float:
-    expect(server, "GET", f"{path}/decision?wait=30")
-    expect(server, "POST", f"{path}/collect")
-    if expect(server, "GET", path)["effectiveStatus"] != "approved":
-        raise RuntimeError(f"{path} is not approved.")
-    return time.perf_counter()
-
-
 def measure(
         server: Server, client: Client,
         pool: concurrent.futures.Executor) -> float:
@@ -104,15 +96,12 @@ def compare(cases: dict[str, tuple[Server, Client]], count: int) -> None:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("database", choices=["postgres", "sqlite"])
-    parser.add_argument("released", help="Approvals.Host.dll of version 0.5.0")
     parser.add_argument("assembly", help="Approvals.Host.dll of this version")
     parser.add_argument("--count", type=int, default=200)
     options = parser.parse_args()
     with contextlib.ExitStack() as cleanup:
-        released = launch(options.released, options.database, cleanup)
         current = launch(options.assembly, options.database, cleanup)
         compare({
-            "0.5.0, wait, collect, check": (released, wait_collect_and_check),
             "start": (current, start),
             "wait, start": (current, wait_and_start),
         }, max(options.count, TURN))

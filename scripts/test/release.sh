@@ -29,20 +29,15 @@ share_compiled_assemblies() {
   done
 }
 
-# provide_released_servers VERSION...: builds these releases once, and names the server of 0.2.0 in APPROVALS_RELEASED_HOST_0_2, for example.
+# Builds the previous release and its predecessor once. The server of 0.7.0 is named in APPROVALS_RELEASED_HOST_0_7, for example.
 provide_released_servers() {
   local -A commits=(
-    [0.1.0]=3241a9b2b2dda8da5932f42accb28f863f47b836
-    [0.2.0]=853adc858ae4004a32120ef5eb8145d2622879e3
-    [0.3.0]=3a9089de299250751c34fab1ca6b0e08be25d853
-    [0.4.0]=7172b720eab269729b33344d9ce7853e35f94cca
-    [0.5.0]=65d23959132b7530ec2d91e5f12ebda1fce66d1e
     [0.6.0]=0efb1ef80afec750fe2847d72c34a0be15cf6c05
     [0.7.0]=6ed655a2613f22aa72eb11caa030924908833f53
   )
   local version server
   step "earlier releases"
-  for version in "$@"; do
+  for version in "${!commits[@]}"; do
     server=$(scripts/test/released-server.sh "${commits[$version]}")
     version=${version%.*}
     export "APPROVALS_RELEASED_HOST_${version/./_}=$server"
