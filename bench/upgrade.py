@@ -315,6 +315,58 @@ def writing(server: Server, label: str) -> Iterator[None]:
           f"{max(durations):.2f} s")
 
 
+def add_copies(database: Sqlite | Postgres, copies: int) -> None:
+    """Gives each copy a valid hash chain, because the upgrade verifies it."""
+    if isinstance(database, Sqlite):
+        new_id = "printf('%08x', n) || substr(approval_id, 9)"
+        digest, id_type = "sha256({})", "text"
+    else:
+        new_id = "lpad(to_hex(n), 8, '0') || substr(approval_id::text, 9)"
+        digest = "encode(sha256(convert_to({}, 'UTF8')), 'hex')"
+        id_type = "uuid"
+    versions = database.column(
+        "SELECT DISTINCT version FROM approval_audit_log ORDER BY version")
+    database.column(
+        "CREATE TABLE original_log AS SELECT * FROM approval_audit_log")
+    for table in TABLES:
+        if table != "approval_audit_log":
+            database.multiply(table, copies)
+    for version in versions:
+        database.column(f"""
+            WITH RECURSIVE copy (n) AS (
+              SELECT 1 UNION ALL SELECT n + 1 FROM copy WHERE n < {copies}),
+            renamed AS (
+              SELECT l.*, CAST(approval_id AS text) AS old_id, n,
+                {new_id} AS new_id
+              FROM copy, original_log l WHERE version = {version}),
+            linked AS (
+              SELECT r.*, replace(payload, old_id, new_id) AS new_payload,
+                coalesce((
+                  SELECT p.hash FROM approval_audit_log p
+                  WHERE p.approval_id = CAST(r.new_id AS {id_type})
+                    AND p.version = r.version - 1), prev_hash) AS previous
+              FROM renamed r),
+            recorded AS (
+              SELECT *, replace(replace(record, old_id, new_id),
+                {digest.format("payload")},
+                {digest.format("new_payload")}) AS new_record
+              FROM linked)
+            INSERT INTO approval_audit_log (approval_id, version, at, type,
+              payload, record, prev_hash, hash, idempotency_key)
+            SELECT CAST(new_id AS {id_type}), version, at, type, new_payload,
+              new_record, previous, {digest.format("previous || new_record")},
+              idempotency_key || n
+            FROM recorded""")
+    database.column("""
+        UPDATE approval_requests AS r
+        SET head_hash = l.hash, state = replace(r.state, r.head_hash, l.hash)
+        FROM approval_audit_log l
+        WHERE l.approval_id = r.id AND l.version = r.version""")
+    database.column("DROP TABLE original_log")
+    if isinstance(database, Postgres):
+        database.column("VACUUM (FULL, ANALYZE)")
+
+
 def measure(
         options: argparse.Namespace, folder: pathlib.Path,
         cleanup: contextlib.ExitStack) -> None:
@@ -325,20 +377,20 @@ def measure(
     def start(assembly: str) -> Server:
         return Server(assembly, database, folder, cleanup)
 
-    def progress() -> int:
-        done = database.column("SELECT done FROM search_rebuild")
-        return int(done[0]) if done else 0
+    def is_rebuilt() -> bool:
+        return new.is_search_complete() and not database.column(
+            "SELECT 1 FROM state_rebuild UNION ALL "
+            "SELECT 1 FROM outdated_requests WHERE fault IS NULL")
 
     old = start(options.old)
     for number in range(ORIGINALS):
         old.create(number, [])
     until(lambda: not database.column("SELECT 1 FROM approval_intents"))
     old.stop()
-    for table in TABLES:
-        database.multiply(table, options.count // ORIGINALS - 1)
+    add_copies(database, options.count // ORIGINALS - 1)
     database.flush()
     count = database.column("SELECT count(*) FROM approval_requests")[0]
-    print(f"{count} requests on {database.name}")
+    print(f"{count} requests on {database.name}", flush=True)
 
     if database.name == "postgres":
         old = start(options.old)
@@ -346,32 +398,21 @@ def measure(
             old.create(number, [])
         with writing(old, "on the older node"):
             new = start(options.new)
-            until(lambda: database.column(
-                "SELECT 1 FROM pg_index WHERE indisvalid AND indexrelid = "
-                "to_regclass('approval_audit_log_revoked')"))
             time.sleep(3)
         old.stop()
     else:
         new = start(options.new)
-    started = new.started
-    print(f"Ready after {new.ready_after:.1f} s")
+    print(f"Ready after {new.ready_after:.1f} s", flush=True)
 
-    if new.is_search_complete():
-        print("Search needed no rebuild")
-    else:
-        until(lambda: progress() >= options.count // 4)
-        new.kill()
-        print(f"Killed at {progress()} requests")
-        new = start(options.new)
-        with writing(new, "during the rebuild"):
-            until(new.is_search_complete, pause=0.5)
-        print(f"Search complete after {time.monotonic() - started:.0f} s")
-        for line in new.log.read_text().splitlines():
-            if "search index" in line:
-                print(line)
+    with writing(new, "during the rebuild"):
+        until(is_rebuilt, pause=1)
+    print(f"Rebuilt after {time.monotonic() - new.started:.0f} s", flush=True)
     if isinstance(database, Sqlite):
-        print(f"WAL file: {database.wal_size() / 2 ** 20:.0f} MiB")
+        print(f"WAL file: {database.wal_size() / 2 ** 20:.0f} MiB", flush=True)
     new.stop()
+    subprocess.run(
+        ["dotnet", os.path.abspath(options.new), "rebuild", "--check"],
+        cwd=folder, env=environment(database), check=True)
     if options.keep:
         shutil.move(database.connection_string, options.keep)
 

@@ -271,7 +271,7 @@ public abstract record Approval
         /// <summary>True if nothing shows that the action has started. The requester may still have acted on a read.</summary>
         public bool IsUnused => AttemptCount == 0 && Redemptions.Count == 0;
 
-        /// <summary>Null before the first start, and if a version before 0.7.0 stored the state.</summary>
+        /// <summary>Null before the first start that has an event, and in a request that a version before 0.7.0 erased.</summary>
         public Attempt? LatestAttempt { get; init; }
 
         /// <summary>How many attempts have started. A result without a start shows one.</summary>

@@ -45,6 +45,10 @@ internal static class EntryColumns
         .With("cause", Text, (pending, _) => pending.State!.Cause)
         .With("state", Text, (pending, _) => pending.State!.State);
 
+    /// <summary>Shows that this version wrote the state. Without it, a trigger adds the request to <see cref="OutdatedRequests"/>.</summary>
+    public static IRowColumns<PendingEntry> WrittenVersion(this IRowColumns<PendingEntry> entries) => entries
+        .With("written_version", Integer, (pending, _) => pending.Entry.After.Version);
+
     /// <summary>The columns of a state row that are empty after a create.</summary>
     public static IRowColumns<PendingEntry> Remarks(this IRowColumns<PendingEntry> entries) => entries
         .With("paused_ms", Bigint, (pending, _) => pending.Entry.After.PausedMs)

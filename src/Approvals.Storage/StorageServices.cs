@@ -152,6 +152,7 @@ public static class StorageServices
             .AddSingleton<IAnnouncementStore, AnnouncementStore>()
             .AddSingleton<IInAppAnnouncements, InAppAnnouncements>()
             .AddSingleton<IOlderVersions, OlderVersions>()
+            .AddSingleton<IRebuild>(CreateStateRebuild)
             .AddSingleton<IRebuild, SearchRebuild>()
             .AddSingleton<IProposalStore, ProposalStore>()
             .AddSingleton<IRebuildStatus, RebuildStatus>()
@@ -165,6 +166,14 @@ public static class StorageServices
             .AddSingleton<IProtectionKeys, ProtectionKeys>()
             .AddSingleton<IDatabaseUsageReader, DatabaseUsageReader>()
             .AddSingleton<IBacklogReader, BacklogReader>();
+    }
+
+    private static StateRebuild CreateStateRebuild(IServiceProvider provider)
+    {
+        var database = provider.GetRequiredService<SqlDatabase>();
+        var schemaVersion = Migration.Of(database.Dialect, "Migrations")[^1].Version;
+        return new StateRebuild(
+            database, provider.GetRequiredService<IOlderVersions>(), schemaVersion, provider.GetService<ILogger<StateRebuild>>());
     }
 
     private static IServiceCollection AddPostgres(this IServiceCollection services, DatabaseOptions options) => services

@@ -7,7 +7,7 @@ using Xunit.Abstractions;
 
 namespace Approvals.Cluster.Tests;
 
-/// <summary>Replaces three nodes of the previous release with this build and back, one at a time, under the load of the storm.</summary>
+/// <summary>Replaces three nodes of the previous release with this build, back, and forward again, under the load of the storm.</summary>
 [Collection("Under load")]
 [Trait("Tier", "Soak")]
 public sealed class RollingUpgradeTests(ITestOutputHelper output) : IDisposable
@@ -23,24 +23,20 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output) : IDisposable
     public void Dispose() => File.Delete(keyFile);
 
     [Fact]
-    public async Task Upgrade_and_rollback_under_load_lose_nothing_and_revocations_cross_versions()
+    public async Task Upgrade_rollback_and_second_upgrade_under_load_lose_nothing_and_revocations_cross_versions()
     {
-        string[] assemblies = [HostProcess.CurrentAssembly, ReleasedServer.Previous];
+        string[] assemblies = [HostProcess.CurrentAssembly, ReleasedServer.Previous, HostProcess.CurrentAssembly];
         await File.WriteAllTextAsync(keyFile, RandomNumberGenerator.GetHexString(64));
         // Nodes issue tokens only with these two settings.
         await using var cluster = await TestCluster.StartReleasedAsync(
-            3, ReleasedServer.Previous, ("PublicUrl", "https://approvals.example.com"), ("DataProtection__KeyFile", keyFile),
-            EventWriters.SettingOf(ReleasedServer.Previous));
-        await EventWriters.StartRecordingAsync(cluster);
+            3, ReleasedServer.Previous, ("PublicUrl", "https://approvals.example.com"), ("DataProtection__KeyFile", keyFile));
         using var recorder = new Recorder(cluster.HistoryFile);
-        var clients = new LoadClients(
-            recorder, cluster.ChooseEndpoint, clients: 8, Rounds.Seed(), deadlineClients: 1, policyClients: 2, hasOlderNodes: true);
+        var clients = new LoadClients(recorder, cluster.ChooseEndpoint, clients: 8, Rounds.Seed(), deadlineClients: 1, policyClients: 2);
         await WorkAsync(cluster, recorder);
         foreach (var (assembly, node) in assemblies.SelectMany(next => cluster.Nodes.Select(member => (next, member))))
         {
             (await node.Host.StopAsync()).ShouldBe(0, node.Host.Output);
             node.Host.Assembly = assembly;
-            node.Host.Set(EventWriters.SettingOf(assembly));
             await node.Host.StartAsync();
             await WorkAsync(cluster, recorder);
             await RevokeAsync(cluster, at: cluster.Nodes[0], $"first-{node.Number}-{node.Host.Starts}");
@@ -49,14 +45,27 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output) : IDisposable
 
         await clients.StopAsync();
         recorder.Dispose();
-        var (history, content) = (RecordedHistory.Read(cluster.HistoryFile), await EventWriters.ReadContentAsync(cluster));
+        var (history, content) = (RecordedHistory.Read(cluster.HistoryFile), await cluster.ReadContentAsync());
         output.WriteLine($"{history.Operations.Count} operations ({recorder.Count(End.Ok)} acknowledged, {recorder.Count(End.Fail)} refused, {recorder.Count(End.Unknown)} without "
             + $"an answer), {content.Approvals.Count} approvals, {clients.Waiters.NotifiedCount} waiters notified");
         var run = new CheckedRun(history, content, DeadlineBounds.Generous);
         output.WriteLine(string.Join('\n', new OperationReport(run).Lines()));
         Checker.Check(run).ShouldBeEmpty();
         cluster.Nodes.ShouldAllBe(node => node.Host.Starts == assemblies.Length + 1, "nodes restart only when they are replaced");
+
+        await Eventually.Async(async () => await RunAsync(cluster, "db", "migrate", "--dry-run") == "Nothing to do.\n", Patience);
+        var check = await RunAsync(cluster, "rebuild", "--check");
+        output.WriteLine(check);
+        check.ShouldStartWith($"{content.Approvals.Count} approvals, 0 different");
+        cluster.Nodes.ShouldAllBe(node => !node.Host.Output.Contains("audit log does not verify", StringComparison.Ordinal));
     }
+
+    private static Task<string> RunAsync(TestCluster cluster, params string[] command) => Tool.RunAsync(
+        "env",
+        [
+            "Database__Provider=postgres", $"Database__ConnectionString={cluster.Database}",
+            "dotnet", HostProcess.CurrentAssembly, .. command,
+        ]);
 
     /// <summary>Waits until the nodes form one cluster, and then for more acknowledged writes.</summary>
     private static async Task WorkAsync(TestCluster cluster, Recorder recorder)

@@ -5,4 +5,7 @@ public interface IRebuildStatus
 {
     /// <summary>The unfinished rebuilds. Empty until the schema has been migrated.</summary>
     Task<IReadOnlyList<PendingRebuild>> PendingAsync(CancellationToken cancellationToken);
+
+    /// <summary>Null if every request that needed it could be rebuilt. The schema must be current.</summary>
+    Task<UnverifiedRequests?> UnverifiedAsync(CancellationToken cancellationToken);
 }

@@ -20,6 +20,16 @@ public sealed class RebuildJob(
 
     private async Task RunAsync(IRebuild rebuild, CancellationToken cancellationToken)
     {
+        await FinishAsync(rebuild, cancellationToken);
+        while (rebuild.CheckInterval is { } interval)
+        {
+            await Task.Delay(interval, time, cancellationToken);
+            await FinishAsync(rebuild, cancellationToken);
+        }
+    }
+
+    private async Task FinishAsync(IRebuild rebuild, CancellationToken cancellationToken)
+    {
         if (await rebuild.PendingAsync(cancellationToken) is not { } first)
             return;
         await readiness.WhenWarm.WaitAsync(cancellationToken);

@@ -86,29 +86,13 @@ public static class ChainVerifier
             return "The audit log contains an event that this server version cannot read.";
         }
 
-        // Version 0.4.0 drops the form's labels when it gives a person a pseudonym. The values are then shown as they were sent.
-        if (approval.Request.Form is null)
-            given = given with { Request = given.Request with { Form = null } };
-        // Version 0.6.0 forgets that a tool call fixes inputs when it gives a person a pseudonym.
-        if (!approval.Request.FixesArguments && rows.Exists(row => row.Type == EventTypes.Pseudonymized))
-            given = given with { Request = given.Request with { FixesArguments = false } };
-        // Version 0.4.0 also drops the sign-ins of earlier votes when it changes a request. It never handles a policy that requires them.
-        if (given.Request.MaxSignInAgeMs is null && given.Votes.Count == approval.Votes.Count)
-        {
-            var votes = given.Votes.Zip(approval.Votes, (logged, stored) => stored.SignIn is null ? logged with { SignIn = null } : logged);
-            given = given with { Votes = [.. votes] };
-        }
-
         var different = MembersOf(WithoutUnrecordedFacts(approval)).Zip(MembersOf(WithoutUnrecordedFacts(given)))
             .Where(pair => pair.First.Value.GetRawText() != pair.Second.Value.GetRawText())
             .Select(pair => JsonNamingPolicy.KebabCaseLower.ConvertName(pair.First.Name).Replace('-', ' ')).ToList();
         // The conditions of an automatic approval are in no view, but receipts sign them.
         if (PolicyView.Of(approval.Request).Hash() != PolicyView.Of(given.Request).Hash())
             different.Add("policy");
-        if (SuggestionOf(approval) is { } suggestion && suggestion != SuggestionOf(given))
-            different.Add("suggestion");
-        // Version 0.6.0 drops this member from earlier comments when it stores a comment.
-        if (approval.Comments.Zip(given.Comments).Any(pair => pair.First.CouldVote is { } stored && stored != pair.Second.CouldVote))
+        if (approval.Comments.Zip(given.Comments).Any(pair => pair.First.CouldVote != pair.Second.CouldVote))
             different.Add("voting rights of commenters");
         if (!(approval.Request.Form ?? []).SequenceEqual(given.Request.Form ?? []))
             different.Add("form");
@@ -120,27 +104,10 @@ public static class ChainVerifier
         return different.Count == 0 ? null : $"The approval's stored state does not match its events. Fields that differ: {string.Join(", ", different)}.";
     }
 
-    /// <summary>
-    /// No event records a restore, the current freezes, the group, or a start beside version 0.5.0. That version also drops the reason
-    /// codes when it changes a request, and version 0.6.0 drops the latest attempt and a suggestion.
-    /// </summary>
-    private static Approval WithoutUnrecordedFacts(Approval approval)
-    {
-        if (approval is not Approval.Decided decided)
-            return approval with { Freezes = null, Group = null };
-        return decided with
-        {
-            Freezes = null,
-            Group = null,
-            CollectedAt = null,
-            LatestAttempt = null,
-            RestoredAt = null,
-            Decision = decided.Decision with { ReasonCode = null, Suggestion = null },
-            Revocation = decided.Revocation is { } revocation ? revocation with { ReasonCode = null } : null,
-        };
-    }
-
-    private static string? SuggestionOf(Approval approval) => (approval as Approval.Decided)?.Decision.Suggestion?.Text;
+    /// <summary>No event records a restore, the current freezes, the group, or a start that a version before 0.6.0 stored.</summary>
+    private static Approval WithoutUnrecordedFacts(Approval approval) => approval is Approval.Decided decided
+        ? decided with { Freezes = null, Group = null, CollectedAt = null, RestoredAt = null }
+        : approval with { Freezes = null, Group = null };
 
     /// <summary>No view has the grounds on which a ready request will be approved.</summary>
     private static string? ReadinessOf(Approval approval) =>

@@ -6,12 +6,14 @@ namespace Approvals.Domain.Reporting;
 public sealed record Attempt(int Number, DateTimeOffset StartedAt, int Version, bool HasResult)
 {
     /// <summary>The attempt to which a start belongs. Only a start that will report a result can follow an earlier attempt.</summary>
+    /// <remarks>A claim without an event does not count, because a replay of the journal must give the same attempt.</remarks>
     internal static Attempt After(Approval.Decided before, ApprovalEvent.Started started, RecordedEvent recorded)
     {
         var hasResult = before.CurrentResult is not null;
         var isLater = started.ReportsResult && (hasResult || started.LeavesUnclaimed);
-        if (before.AttemptCount == 0 || isLater)
-            return new Attempt(before.AttemptCount + 1, recorded.At, recorded.Version, HasResult: false);
-        return new Attempt(before.AttemptCount, before.StartedAt ?? recorded.At, recorded.Version, hasResult);
+        var known = before with { CollectedAt = null };
+        if (known.AttemptCount == 0 || isLater)
+            return new Attempt(known.AttemptCount + 1, recorded.At, recorded.Version, HasResult: false);
+        return new Attempt(known.AttemptCount, known.StartedAt ?? recorded.At, recorded.Version, hasResult);
     }
 }

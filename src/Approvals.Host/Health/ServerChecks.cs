@@ -15,6 +15,7 @@ public static class ServerChecks
         new RestoreCheck(),
         new KeyDecryptionCheck(),
         new PendingRebuildsCheck(),
+        new RequestStateCheck(),
         new SlackSocketCheck(),
         new StuckDeliveriesCheck(),
         new BlockingRunsCheck(),

@@ -113,6 +113,9 @@ public static class DatabaseCopy
         var rows = new Dictionary<string, long>(StringComparer.Ordinal);
         foreach (var table in tables)
         {
+            // A trigger has marked each copied request that this version has never written. The source knows which are outdated.
+            if (table.Name == "outdated_requests")
+                await writer.ExecuteAsync("DELETE FROM outdated_requests", null, cancellationToken);
             var source = reader.StreamAsync(
                 $"SELECT {table.ColumnList} FROM {table.Name}",
                 null, row => Enumerable.Range(0, row.FieldCount).Select(row.GetValue).ToArray(), cancellationToken);

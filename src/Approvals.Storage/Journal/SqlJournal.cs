@@ -23,16 +23,16 @@ internal sealed class SqlJournal(
           {CollectedDecisions.TimeSql}, {RestoreSql.AfterApproval},
           {FreezeSql.Revision}, EXISTS (SELECT 1 FROM freezes f WHERE {FreezeSql.IsOpen}),
           CASE WHEN r.status = 'pending' AND r.ready_at IS NOT NULL THEN {RestoreSql.WasReadyBefore("r.id")} ELSE false END,
-          {CollectedDecisions.RunSql}
+          {CollectedDecisions.RunSql}, {OutdatedRequests.Condition}
         FROM (SELECT clock_timestamp() AS at) now LEFT JOIN approval_requests r ON r.id {database.Dialect.In(database.Dialect.Either("CAST((SELECT @ids) AS uuid[])", "@ids"))}
         """;
 
     /// <summary>Waits for every write that was checked earlier, because it holds its lock, and for a synchronous standby. The time is that of the arrival.</summary>
-    private const string LoadSettledSql = """
+    private const string LoadSettledSql = $"""
         WITH settled AS MATERIALIZED (
           SELECT r.id, r.request, r.state, r.comments, r.remarks FROM approval_requests r WHERE r.id = ANY (@ids) FOR SHARE OF r)
-        SELECT date_trunc('milliseconds', now.at), settled.*, false, NULL, NULL, 0::bigint, false, false, NULL
-        FROM (SELECT statement_timestamp() AS at) now LEFT JOIN settled ON true
+        SELECT date_trunc('milliseconds', now.at), r.*, false, NULL, NULL, 0::bigint, false, false, NULL, {OutdatedRequests.Condition}
+        FROM (SELECT statement_timestamp() AS at) now LEFT JOIN settled r ON true
         """;
 
     private readonly GroupCommitter committer = new(writers, options.QueueCapacity, options.BatchSize, options.TimeLimits);
@@ -92,10 +92,13 @@ internal sealed class SqlJournal(
             sql, new { ids },
             row => (
                 At: row.Time(0), HasStandby: row.GetBoolean(6), FreezeRevision: row.GetInt64(9), HasFreezes: row.GetBoolean(10),
-                WasReadyBeforeRestore: row.GetBoolean(11),
+                WasReadyBeforeRestore: row.GetBoolean(11), IsOutdated: row.GetBoolean(13),
                 Approval: row.IsDBNull(1) ? null : StateOf(row)),
             cancellationToken);
-        List<Approval> found = [.. rows.Select(row => row.Approval).OfType<Approval>()];
+        List<Approval> outdated = [.. rows.Where(row => row.IsOutdated).Select(row => row.Approval!)];
+        var derived = await OutdatedRequests.DeriveAsync(connection, database.Dialect, outdated, cancellationToken);
+        var found = rows.Select(row => row.Approval).OfType<Approval>()
+            .Select(stored => derived.TryGetValue(stored.Id, out var state) ? WithUseAndRestore(state, stored) : stored).ToList();
         var grouped = await StartGroups.AttachAsync(connection, database.Dialect, found, cancellationToken);
         var states = grouped.ToDictionary(approval => approval.Id);
         var first = rows[0];
@@ -115,5 +118,13 @@ internal sealed class SqlJournal(
         if (state is Approval.Decided decided && row.TextOrNull(12) is { } run)
             state = decided with { CollectedBy = run };
         return RestoreSql.WithRestore(CollectedDecisions.WithTime(state, row, 7), row, 8);
+    }
+
+    /// <summary>Adds what other tables say about the request, which its journal does not record.</summary>
+    private static Approval WithUseAndRestore(Approval derived, Approval stored)
+    {
+        if (derived is not Approval.Decided decided || stored is not Approval.Decided facts)
+            return derived;
+        return decided with { CollectedBy = facts.CollectedBy, CollectedAt = facts.CollectedAt, RestoredAt = facts.RestoredAt };
     }
 }

@@ -15,13 +15,13 @@ namespace Approvals.Storage.Journal;
 internal sealed class SqliteBatchWriter(SqliteDatabase database, TimeProvider time) : IBatchWriter
 {
     private static readonly (EntryTable Table, string Sql) Created = Insert(
-        EntryTable.Of<PendingEntry>("approval_requests", pending => [pending], entries => entries.Request().State()
+        EntryTable.Of<PendingEntry>("approval_requests", pending => [pending], entries => entries.Request().State().WrittenVersion()
             .With("idempotency_key", Text, (pending, _) => pending.Entry.CreateKey?.Text)
             .With("idempotency_body_hash", Text, (pending, _) => pending.Entry.CreateKey?.BodyHash)),
         "ON CONFLICT DO NOTHING");
 
     private static readonly (EntryTable Table, string Sql) Changed = Update(
-        EntryTable.Of<PendingEntry>("approval_requests", pending => [pending], entries => entries.State().Remarks()));
+        EntryTable.Of<PendingEntry>("approval_requests", pending => [pending], entries => entries.State().Remarks().WrittenVersion()));
 
     private static readonly (EntryTable Table, string Sql) Rewritten = Update(
         EntryTable.Of<PendingEntry>("approval_requests", pending => [pending], entries => entries.Content()),

@@ -1,10 +1,6 @@
 using System.Data.Common;
-using System.Globalization;
-using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
 using Approvals.Application.Audit;
 using Approvals.Application.Journal;
-using Approvals.Domain;
 using Approvals.Storage.Audit;
 using Approvals.Storage.Journal;
 using Microsoft.Extensions.DependencyInjection;
@@ -69,193 +65,92 @@ public static class ReadModel
 
         async Task<IReadOnlyList<StoredChain>> LoadAsync(IReadOnlyList<ChainOutline> outlines, CancellationToken token)
         {
-            var written = await connection.QueryAsync(
-                $"SELECT approval_id, {JournalRows.Columns} FROM approval_audit_log WHERE approval_id {dialect.In("@ids")} ORDER BY approval_id, version",
-                new { ids = outlines.Select(outline => outline.Chain.ApprovalId).ToArray() }, row => (Id: row.GetGuid(0), Row: JournalRows.Read(row)), token);
-            var rows = written.ToLookup(row => row.Id, row => row.Row);
+            var rows = await JournalRows.ReadAsync(connection, dialect, [.. outlines.Select(outline => outline.Chain.ApprovalId)], token);
             return [.. outlines.Select(outline => outline.Chain with { Rows = [.. rows[outline.Chain.ApprovalId]] })];
         }
     }
 
     private static async Task<ReadModelResult> EachAsync(Func<Guid, Task<Batch>> read, Action<ReadModelDifference> report, Action<long, string> progress)
     {
-        var (approvals, different, erased) = (0, 0, 0);
+        var total = new ReadModelResult(0, 0, 0);
         for (Guid? after = Guid.Empty; after is { } start;)
         {
             var batch = await read(start);
             foreach (var difference in batch.Differences)
                 report(difference);
-            (approvals, different, erased, after) = (approvals + batch.Approvals, different + batch.Differences.Count, erased + batch.Erased, batch.Last);
-            progress(approvals, "approvals compared");
+            total = new ReadModelResult(
+                total.Approvals + batch.Approvals, total.Different + batch.Differences.Count, total.Erased + batch.Erased,
+                total.Unverified + batch.Unverified);
+            after = batch.Last;
+            progress(total.Approvals, "approvals compared");
         }
 
-        return new ReadModelResult(approvals, different, erased);
+        return total;
     }
 
     /// <summary>Compares the next approvals, and replaces their rows unless it is only a check.</summary>
     private static async Task<Batch> ReadAsync(
         DbConnection connection, SqlDialect dialect, ChainLoader load, Guid after, bool isCheck, CancellationToken cancellationToken)
     {
-        var tables = new ReadModelTables(dialect);
         var (outlines, last) = await new ChainIndex(connection, dialect).PageAsync(after, PageSize, cancellationToken);
         var chains = await load(outlines, cancellationToken);
-        var known = chains.Where(chain => chain.Head is null || chain.Rows.All(row => row.Payload is not null)).ToList();
-        var (entries, differences) = (new List<PendingEntry>(), new List<ReadModelDifference>());
-        foreach (var chain in known)
+        var entries = new List<PendingEntry>();
+        var differences = new List<ReadModelDifference>();
+        var erased = 0;
+        foreach (var chain in chains)
         {
-            try
-            {
-                if (chain.UnreadableVersion is { } version)
-                    throw new FormatException($"version {version} cannot be read through the akka_journal view");
-                if (chain.Rows.Count == 0 || chain.Rows.Any(row => row.Payload is null))
-                    throw new FormatException("its audit log entries or their payloads are missing");
-                entries.Add(new PendingEntry(JournalReplay.Run(chain.ApprovalId, chain.Rows), CancellationToken.None));
-            }
-            catch (Exception unreadable) when (unreadable is FormatException or JsonException or InvalidOperationException)
-            {
-                differences.Add(new ReadModelDifference(chain.ApprovalId, [$"journal ({unreadable.Message})"]));
-            }
+            var derivation = Derive(chain);
+            if (derivation.Entry is { } entry)
+                entries.Add(new PendingEntry(entry, CancellationToken.None));
+            else if (derivation.Fault is { } fault)
+                differences.Add(new ReadModelDifference(chain.ApprovalId, [$"journal ({fault})"]));
+            else
+                erased++;
         }
 
-        var found = await tables.CompareAsync(connection, entries, isCheck, cancellationToken);
-        differences.AddRange(found.Select(different => new ReadModelDifference(different.Key.Entry.Id, [.. different])));
-        // In parts, because the texts of many large requests together are more than one parameter can hold.
-        foreach (var part in isCheck ? [] : found.Select(different => different.Key).Chunk(100))
-            await tables.WriteAsync(connection, part, cancellationToken);
+        var unverified = differences.Count;
+        Guid[] verified = [.. chains.Select(chain => chain.ApprovalId).Except(differences.Select(found => found.ApprovalId))];
+        var found = isCheck
+            ? await CheckAsync(connection, dialect, entries, cancellationToken)
+            : await ReplaceAsync(connection, dialect, entries, verified, cancellationToken);
+        differences.AddRange(found.Select(tables => new ReadModelDifference(tables.Key.Entry.Id, [.. tables.Select(table => table.Name)])));
+        return new Batch(chains.Count, differences, erased, unverified, last);
+    }
 
-        return new Batch(chains.Count, differences, chains.Count - known.Count, last);
+    /// <summary>The stored version and hash are not required to match, because they are among the values that a rebuild repairs.</summary>
+    private static Derivation Derive(StoredChain chain)
+    {
+        if (chain.UnreadableVersion is { } version)
+            return new Derivation(null, $"version {version} cannot be read through the akka_journal view");
+        var derivation = Derivation.Of(chain.ApprovalId, chain.Rows, head: null);
+        var isLost = derivation is { Entry: null, Fault: null } && chain.Head is null;
+        return isLost ? new Derivation(null, "The request was erased, and its state is missing.") : derivation;
+    }
+
+    /// <summary>Leaves out what a background rebuild has yet to write, because that is not a fault.</summary>
+    private static async Task<ILookup<PendingEntry, EntryTable>> CheckAsync(
+        DbConnection connection, SqlDialect dialect, List<PendingEntry> entries, CancellationToken cancellationToken)
+    {
+        var outdated = await connection.QueryAsync(
+            $"SELECT r.head_hash FROM approval_requests r WHERE r.id {dialect.In("@ids")} AND {OutdatedRequests.Condition}",
+            new { ids = entries.Select(pending => pending.Entry.Id).ToArray() }, row => row.GetString(0), cancellationToken);
+        // The background rebuild does not repair a request that is at another point of its hash chain.
+        var checkable = entries.ExceptBy(outdated, pending => pending.Entry.After.HeadHash, StringComparer.Ordinal).ToList();
+        var lacksWords = await SearchIndexState.IsIncompleteAsync(connection, cancellationToken);
+        var tables = lacksWords ? ReadModelTables.WithoutWords(dialect) : ReadModelTables.All(dialect);
+        return await tables.CompareAsync(connection, checkable, cancellationToken);
+    }
+
+    private static async Task<ILookup<PendingEntry, EntryTable>> ReplaceAsync(
+        DbConnection connection, SqlDialect dialect, List<PendingEntry> entries, Guid[] verified, CancellationToken cancellationToken)
+    {
+        var tables = ReadModelTables.All(dialect);
+        var found = await tables.CompareAsync(connection, entries, cancellationToken);
+        await tables.WriteAsync(connection, found, cancellationToken);
+        await OutdatedRequests.RemoveAsync(connection, dialect, verified, cancellationToken);
+        return found;
     }
 
     /// <param name="Last">After which the next batch begins; null for the last batch.</param>
-    private sealed record Batch(int Approvals, IReadOnlyList<ReadModelDifference> Differences, int Erased, Guid? Last);
-}
-
-/// <summary>Reads, computes and writes the rows of each approval. To be compared, the rows of a table are one text.</summary>
-internal sealed class ReadModelTables(SqlDialect dialect)
-{
-    /// <summary>The state, with all columns that follow from the journal.</summary>
-    private static readonly EntryTable Requests = EntryTable.Of<PendingEntry>(
-        "approval_requests", pending => [pending], entries => entries.Request().State().Remarks());
-
-    private static readonly EntryTable[] All =
-    [
-        Requests, EntryTable.Inbox, EntryTable.Votes, EntryTable.Timers, EntryTable.Allowances, EntryTable.Ready, EntryTable.Words,
-        EntryTable.Tags,
-    ];
-
-    private static readonly DomainJson Json = DomainJson.Compact;
-
-    /// <returns>The names of the tables whose rows are not those of the entry, for each entry that has any.</returns>
-    public async Task<ILookup<PendingEntry, string>> CompareAsync(
-        DbConnection connection, IReadOnlyList<PendingEntry> entries, bool isCheck, CancellationToken cancellationToken)
-    {
-        var (ids, found) = (entries.Select(pending => pending.Entry.Id).ToArray(), new List<(PendingEntry Entry, string Table)>());
-        foreach (var table in isCheck ? await CheckedTablesAsync(connection, cancellationToken) : All)
-        {
-            var rows = await connection.QueryAsync(
-                $"{QueryOf(table)} {dialect.In("@ids")}", new { ids },
-                row => (Id: row.GetGuid(0), Values: Enumerable.Range(0, row.FieldCount).Select(i => row.IsDBNull(i) ? null : row.GetValue(i)).ToArray()), cancellationToken);
-            var stored = rows.ToLookup(row => row.Id, row => row.Values);
-            found.AddRange(
-                from pending in entries
-                where TextOf(table, stored[pending.Entry.Id], isCheck) != TextOf(table, table.RowsOf(pending), isCheck)
-                select (pending, table.Name));
-        }
-
-        return found.ToLookup(different => different.Entry, different => different.Table);
-    }
-
-    public async Task WriteAsync(DbConnection connection, IReadOnlyList<PendingEntry> entries, CancellationToken cancellationToken)
-    {
-        var ids = entries.Select(pending => pending.Entry.Id).ToArray();
-        foreach (var table in All.Where(HasRows))
-        {
-            // The idempotency key of the create is not in the journal as it was sent, so that of the row stays.
-            var update = table != Requests ? ""
-                : $"ON CONFLICT (id) DO UPDATE SET {string.Join(", ", table.Columns.Skip(1).Select(column => $"{column} = excluded.{column}"))}";
-            if (table != Requests)
-                await connection.ExecuteAsync($"DELETE FROM {table.Name} WHERE approval_id {dialect.In("@ids")}", new { ids }, cancellationToken);
-            // All rows in one statement, because PostgreSQL is asked over a network.
-            var rows = entries.SelectMany(table.RowsOf).Select(row => table.Columns.Zip(row.Select(ForJson), KeyValuePair.Create).ToDictionary());
-            await connection.ExecuteAsync(
-                dialect.Either(
-                    $"""
-                    INSERT INTO {table.Name} ({string.Join(", ", table.Columns)})
-                    SELECT {string.Join(", ", table.Columns.Select(column => column == "tags" ? "CAST(tags #>> '{}' AS jsonb)" : column))}
-                    FROM jsonb_populate_recordset(CAST(NULL AS {table.Name}), CAST(@rows AS jsonb)) {update}
-                    """,
-                    $"""
-                    INSERT INTO {table.Name} ({string.Join(", ", table.Columns)})
-                    SELECT {string.Join(", ", table.Columns.Select(column => $"value ->> '{column}'"))} FROM json_each(@rows) WHERE true {update}
-                    """),
-                new { rows = dialect.Json(rows) }, cancellationToken);
-        }
-
-        if (!HasRows(EntryTable.Words))
-        {
-            await connection.ExecuteAsync(
-                $"""
-                DELETE FROM approval_search WHERE approval_id = ANY (@ids);
-                INSERT INTO approval_search (approval_id, words)
-                SELECT made.id, array_to_tsvector(made.words) FROM {dialect.Rows("@made", "made", "id uuid, words text[]")}
-                """,
-                new { ids, made = RowsParameter.Of(entries.Select(pending => new { pending.Entry.Id, pending.State!.Words })) }, cancellationToken);
-        }
-    }
-
-    /// <summary>A check leaves out what a background rebuild has yet to write, because that is no fault.</summary>
-    private static async Task<IReadOnlyList<EntryTable>> CheckedTablesAsync(DbConnection connection, CancellationToken token)
-    {
-        List<EntryTable> tables = [.. All];
-        if (await SearchIndexState.IsIncompleteAsync(connection, token))
-            tables.Remove(EntryTable.Words);
-        return tables;
-    }
-
-    /// <summary>A <see cref="DateTime"/> has no form in the JSON for SQLite.</summary>
-    private static object? ForJson(object? value) => value is DateTime time ? new DateTimeOffset(time, TimeSpan.Zero) : value;
-
-    /// <summary>On PostgreSQL the words and tags of an approval are one value each.</summary>
-    private bool HasRows(EntryTable table) => dialect.Either(table != EntryTable.Words && table != EntryTable.Tags, true);
-
-    private string QueryOf(EntryTable table) => HasRows(table) ? $"SELECT {string.Join(", ", table.Columns)} FROM {table.Name} WHERE {table.Columns[0]}"
-        : table == EntryTable.Words ? "SELECT approval_id, unnest(tsvector_to_array(words)) FROM approval_search WHERE approval_id"
-        : "SELECT id, key, value FROM approval_requests, jsonb_each_text(tags) WHERE id";
-
-    private static string TextOf(EntryTable table, IEnumerable<object?[]> rows, bool isCheck) => string.Join('\n', rows
-        .Select(values => values.Select((value, i) => value is string text ? Normal(table.Columns[i], text, isCheck) : TextOf(value)))
-        .Select(values => string.Join('|', values))
-        .Order(StringComparer.Ordinal));
-
-    private static string TextOf(object? value) => value switch
-    {
-        null => "",
-        bool flag => flag ? "1" : "0",
-        DateTime time => TextOf(new DateTimeOffset(time, TimeSpan.Zero)),
-        DateTimeOffset time => time.ToUnixTimeMilliseconds().ToString(CultureInfo.InvariantCulture),
-        _ => Convert.ToString(value, CultureInfo.InvariantCulture)!,
-    };
-
-    /// <summary>Writes JSON as this version does, because an earlier one may have written it, and without the ids of recent commands, which the journal lacks.</summary>
-    private static string Normal(string column, string text, bool isCheck) => column switch
-    {
-        "tags" => string.Join(',', JsonSerializer.Deserialize<SortedDictionary<string, string>>(text)!),
-        "request" => Again(text, Json.ApprovalRequest),
-        "comments" => Again(text, Json.IReadOnlyListComment),
-        "state" => NormalState(text, isCheck),
-        "remarks" => Again(text, Json.Remarks),
-        _ => text,
-    };
-
-    /// <summary>Version 0.6.0 stores no attempts or replacement authors. A check ignores them, but a rebuild adds them.</summary>
-    private static string NormalState(string text, bool isCheck)
-    {
-        var state = JsonSerializer.Deserialize(text, Json.ApprovalSnapshot)!;
-        state = state with { RecentCommands = null, LatestAttempt = isCheck ? null : state.LatestAttempt };
-        if (isCheck)
-            state = state with { Delegations = [.. state.Delegations.Select(delegation => delegation with { ReplacedBy = null })] };
-        return JsonSerializer.Serialize(state, Json.ApprovalSnapshot);
-    }
-
-    private static string Again<T>(string text, JsonTypeInfo<T> type) => JsonSerializer.Serialize(JsonSerializer.Deserialize(text, type)!, type);
+    private sealed record Batch(int Approvals, IReadOnlyList<ReadModelDifference> Differences, int Erased, int Unverified, Guid? Last);
 }

@@ -19,6 +19,10 @@ internal sealed class RebuildStatus(SqlDatabase database, IEnumerable<IRebuild> 
         return pending;
     }
 
+    public Task<UnverifiedRequests?> UnverifiedAsync(CancellationToken cancellationToken) => database.Requests.QuerySingleOrDefaultAsync(
+        "SELECT count(*) OVER (), approval_id, fault FROM outdated_requests WHERE fault IS NOT NULL ORDER BY approval_id LIMIT 1",
+        null, row => new UnverifiedRequests(row.GetInt64(0), row.GetGuid(1), row.GetString(2)), cancellationToken);
+
     private async Task<bool> IsMigratedAsync(CancellationToken cancellationToken)
     {
         if (database is SqliteDatabase { Exists: false })

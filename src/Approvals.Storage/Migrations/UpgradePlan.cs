@@ -9,6 +9,7 @@ namespace Approvals.Storage.Migrations;
 
 internal sealed class UpgradePlan(SqlDatabase database, ISchema schema, IRebuildStatus rebuilds) : IUpgradePlan
 {
+    private static readonly UpgradeStep State = new(StateRebuild.Name, IsRebuild: true, ["approval_audit_log"]);
     private static readonly UpgradeStep Search = new(SearchRebuild.Name, IsRebuild: true, ["approval_requests"]);
     private static readonly UpgradeStep Revocations = new(RevocationIndex.Name, IsRebuild: true, ["approval_audit_log"]);
     private static readonly UpgradeStep History = new(ListIndexes.Name, IsRebuild: true, ["approval_requests"]);
@@ -33,7 +34,7 @@ internal sealed class UpgradePlan(SqlDatabase database, ISchema schema, IRebuild
         if (missing.Contains(FirstFormat.Name))
         {
             steps.Insert(0, new UpgradeStep(FirstFormat.Name, IsRebuild: false, ["approval_audit_log"]));
-            return IsPostgres ? [.. steps, Columns, Revocations, History, Layout] : [.. steps, Columns];
+            return IsPostgres ? [.. steps, Columns, Revocations, History, Layout, State] : [.. steps, Columns, State];
         }
 
         // A new database has no data.
@@ -54,6 +55,8 @@ internal sealed class UpgradePlan(SqlDatabase database, ISchema schema, IRebuild
                     all.Add(History);
                 if (rebuilding.Contains(Layout.Name) || (IsPostgres && difference.Lacks(ColumnFill.Version)))
                     all.Add(Layout);
+                if (rebuilding.Contains(State.Name) || difference.Lacks(StateRebuild.Version))
+                    all.Add(State);
                 if (rebuilding.Contains(Search.Name) || await HasOldWordsAsync(connection, cancellationToken))
                     all.Add(Search);
                 return all;

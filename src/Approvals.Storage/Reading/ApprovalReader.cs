@@ -81,14 +81,9 @@ internal sealed class ApprovalReader(SqlDatabase database, IJournal journal, Tim
         $"SELECT {JournalRows.Columns} FROM approval_audit_log WHERE approval_id = @id AND version > @afterVersion ORDER BY version",
         new { id, afterVersion }, JournalRows.Read, cancellationToken);
 
-    public async Task<ILookup<Guid, JournalRow>> AuditsAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellationToken) =>
-        (await database.Exports.QueryAsync(
-            $"""
-            SELECT approval_id, {JournalRows.Columns} FROM approval_audit_log
-            WHERE approval_id {database.Dialect.In("@ids")} ORDER BY approval_id, version
-            """,
-            new { ids = ids.ToArray() }, row => (Id: row.GetGuid(0), Row: JournalRows.Read(row)), cancellationToken))
-        .ToLookup(found => found.Id, found => found.Row);
+    public Task<ILookup<Guid, JournalRow>> AuditsAsync(IReadOnlyCollection<Guid> ids, CancellationToken cancellationToken) =>
+        database.Exports.ReadAsync(
+            connection => JournalRows.ReadAsync(connection, database.Dialect, [.. ids], cancellationToken), cancellationToken);
 
     public Task<StatisticsReport> StatisticsAsync(StatisticsFilter filter, CancellationToken cancellationToken) =>
         ApprovalStatistics.ReadAsync(database, filter, cancellationToken);

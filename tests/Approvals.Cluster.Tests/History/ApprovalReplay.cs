@@ -121,10 +121,7 @@ internal sealed class ApprovalReplay
             row.Version, row.Type, row.At,
             payload.GetProperty("actor").GetString(),
             payload.GetProperty("key") is { ValueKind: JsonValueKind.Object } key ? key.GetProperty("scope").GetString() : null,
-            payload.GetProperty("event"))
-        {
-            IsFromPreviousRelease = row.IsFromPreviousRelease,
-        };
+            payload.GetProperty("event"));
     }
 
     private static PolicyRule RuleOf(JsonElement rule) =>

@@ -5,9 +5,6 @@ namespace Approvals.Cluster.Tests.History;
 /// <summary>One event of the journal.</summary>
 internal sealed record ReplayedEvent(int Version, string Type, DateTimeOffset At, string? Actor, string? KeyScope, JsonElement Event)
 {
-    /// <inheritdoc cref="StoredEvent.IsFromPreviousRelease"/>
-    public bool IsFromPreviousRelease { get; init; }
-
     /// <summary>True if a deadline opened the next stage or decided the request.</summary>
     public bool IsTimeout => Event.Member("afterSilence") is not null
         || Type == "decided" && Text("cause") == "timeout" && Event.Member("by")?.GetArrayLength() is null or 0;

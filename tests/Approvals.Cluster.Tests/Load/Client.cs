@@ -22,9 +22,6 @@ internal sealed class Client(int number, LoadUsers users, SharedApprovals shared
 
     private int created;
 
-    /// <summary>False beside version 0.6.0, which refuses the field.</summary>
-    public bool RequestsChanges { get; init; }
-
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         while (!cancellationToken.IsCancellationRequested)
@@ -58,7 +55,7 @@ internal sealed class Client(int number, LoadUsers users, SharedApprovals shared
             < 26 => AnswerAsync(
                 known, On(Verb.Approve, voter, HttpMethod.Post, "/approve", Amount(roll % 2), $"{roll % 2}"), cancellationToken),
             < 48 => AnswerAsync(known, On(Verb.Approve, voter, HttpMethod.Post, "/approve"), cancellationToken),
-            < 49 when RequestsChanges => AnswerAsync(known, On(Verb.Reject, voter, HttpMethod.Post, "/reject", Changes), cancellationToken),
+            < 49 => AnswerAsync(known, On(Verb.Reject, voter, HttpMethod.Post, "/reject", Changes), cancellationToken),
             < 53 => AnswerAsync(known, On(Verb.Reject, voter, HttpMethod.Post, "/reject", new { reason = "no" }), cancellationToken),
             < 58 => AnswerAsync(known, On(Verb.Retract, voter, HttpMethod.Delete, "/vote"), cancellationToken),
             < 61 => DelegateAsync(known, voter, cancellationToken),

@@ -18,7 +18,7 @@ internal sealed class LoadClients
     /// </param>
     public LoadClients(
         Recorder recorder, Func<Endpoint> chooseEndpoint, int clients, int seed, int approvals = 48, bool areHasty = false,
-        string company = "example.com", int deadlineClients = 0, int policyClients = 0, bool hasOlderNodes = false)
+        string company = "example.com", int deadlineClients = 0, int policyClients = 0)
     {
         Waiters = new Waiters(recorder, chooseEndpoint);
         var users = new LoadUsers(recorder, company);
@@ -28,7 +28,7 @@ internal sealed class LoadClients
         {
             var random = new Random(seed + number);
             var recording = new RecordingClient(recorder, chooseEndpoint, Random.Shared);
-            var client = new Client(number, users, sharedApprovals, Waiters, recording, random, areHasty) { RequestsChanges = !hasOlderNodes };
+            var client = new Client(number, users, sharedApprovals, Waiters, recording, random, areHasty);
             return AfterAsync(signedIn, () => number < clients ? client.RunAsync(stop.Token) : client.CreateUnattendedAsync(stop.Token));
         })];
         foreach (var number in Enumerable.Range(clients + deadlineClients, policyClients))
@@ -42,11 +42,7 @@ internal sealed class LoadClients
 
         if (policyClients == 0)
             return;
-        var order = new OrderClient(users, new RecordingClient(recorder, chooseEndpoint, Random.Shared), stop.Token)
-        {
-            ReleasesOwnRuns = !hasOlderNodes,
-            RetriesAndReplays = !hasOlderNodes,
-        };
+        var order = new OrderClient(users, new RecordingClient(recorder, chooseEndpoint, Random.Shared), stop.Token);
         this.clients.Add(AfterAsync(signedIn, order.RunAsync));
     }
 

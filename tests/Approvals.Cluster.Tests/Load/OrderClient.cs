@@ -15,12 +15,6 @@ internal sealed class OrderClient(LoadUsers users, RecordingClient client, Cance
     private int releases;
     private int deployments;
 
-    /// <summary>False beside version 0.6.0, which releases a run only through a waiting approval.</summary>
-    public bool ReleasesOwnRuns { get; init; }
-
-    /// <summary>False beside version 0.6.0, which records one attempt, and refuses a start without a claim.</summary>
-    public bool RetriesAndReplays { get; init; }
-
     public async Task RunAsync()
     {
         try
@@ -78,7 +72,7 @@ internal sealed class OrderClient(LoadUsers users, RecordingClient client, Cance
             if (!ended.ContainsKey(running))
                 continue;
             // Every second release goes through the dead run's own request.
-            var isOwn = ReleasesOwnRuns && Interlocked.Increment(ref releases) % 2 == 0;
+            var isOwn = Interlocked.Increment(ref releases) % 2 == 0;
             var release = On(Verb.ReleaseRun, isOwn ? new Deployment(running, users.Operator) : deployment, "release");
             await SendAsync(release with { Argument = running.ToString(), Body = new { running, reason = "It has ended" } });
         }
@@ -104,8 +98,7 @@ internal sealed class OrderClient(LoadUsers users, RecordingClient client, Cance
     private Deployment NextDeployment(Guid id, Person requester)
     {
         var number = ++deployments;
-        var deployment = new Deployment(id, requester);
-        return RetriesAndReplays ? deployment with { Failures = number % 3, Replays = number % 2 == 0 } : deployment;
+        return new Deployment(id, requester) { Failures = number % 3, Replays = number % 2 == 0 };
     }
 
     private async Task AskAgainTooLateAsync(Deployment superseded)

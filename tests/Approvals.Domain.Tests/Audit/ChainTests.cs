@@ -236,7 +236,8 @@ public sealed class ChainTests
         ChainVerifier.ApprovalFault(rows, approval with { Decision = approval.Decision with { Reason = "Never said" } }).ShouldBe(Different("decision"));
         ChainVerifier.ApprovalFault(rows, approval with { EscalationLevel = 1, Comments = [] }).ShouldBe(Different("comments, escalation level"));
         ChainVerifier.ApprovalFault(rows, approval with { Request = approval.Request with { AutoApprove = new Condition { Path = "amount" } } }).ShouldBe(Different("policy"));
-        ChainVerifier.ApprovalFault(rows, approval with { Comments = [approval.Comments[0] with { CouldVote = null }] }).ShouldBeNull();
+        ChainVerifier.ApprovalFault(rows, approval with { Comments = [approval.Comments[0] with { CouldVote = null }] })
+            .ShouldBe(Different("voting rights of commenters"));
         ChainVerifier.ApprovalFault(rows, approval with { Comments = [approval.Comments[0] with { CouldVote = false }] })
             .ShouldBe(Different("voting rights of commenters"));
         var relabeled = approval.Request with { Form = [new FieldFormat("/amount", HighlightKind.Money) { Currency = "JPY" }] };
@@ -248,7 +249,7 @@ public sealed class ChainTests
     [Theory]
     [InlineData(null)]
     [InlineData(60_000L)]
-    public void Changed_sign_in_is_detected_and_a_missing_one_only_if_it_was_required(long? maxAge)
+    public void Changed_or_missing_sign_in_is_detected(long? maxAge)
     {
         var signIn = new SignInProof(SignInMethod.Password, Start);
         var scenario = Given(Requested(Request() with { MaxSignInAgeMs = maxAge }), Approved(Ann with { SignIn = signIn }));
@@ -257,7 +258,7 @@ public sealed class ChainTests
 
         IsValid(signIn).ShouldBeTrue();
         IsValid(signIn with { Method = SignInMethod.Passkey }).ShouldBeFalse();
-        IsValid(null).ShouldBe(maxAge is null);
+        IsValid(null).ShouldBeFalse();
 
         bool IsValid(SignInProof? stored) =>
             ChainVerifier.ApprovalFault(rows, approval with { Votes = [approval.Votes[0] with { SignIn = stored }] }) is null;

@@ -29,6 +29,7 @@ internal static class CheckScenarios
             ["restore"] = LoseCommitAsync,
             ["key-decryption"] = ReplaceKeyFileAsync,
             ["pending-rebuilds"] = InterruptRebuildAsync,
+            ["request-state"] = DamageLogOfOutdatedRequestAsync,
             ["slack-socket"] = RefuseWebSocketAsync,
             ["stuck-deliveries"] = StopNotificationsAsync,
             ["blocking-runs"] = KillRunAsync,
@@ -219,6 +220,20 @@ internal static class CheckScenarios
 
         await server.StartAsync();
         await server.ShouldPassAsync();
+    }
+
+    private static async Task DamageLogOfOutdatedRequestAsync(CheckedSite server)
+    {
+        await server.StartAsync();
+        await server.Site.AskAsync("user:" + Ann);
+        await server.ShouldPassAsync();
+
+        await server.Site.SqlAsync("UPDATE approval_requests SET version = 2, state = replace(state, '\"version\":1', '\"version\":2')");
+        await server.StartAsync();
+        var status = server.Site.Host.Services.GetRequiredService<IRebuildStatus>();
+        await Eventually.Async(async () => await status.UnverifiedAsync(default) is not null);
+
+        await server.ShouldFailAsync("the audit log does not verify", "The hash chain does not end at");
     }
 
     private static async Task KillRunAsync(CheckedSite server)

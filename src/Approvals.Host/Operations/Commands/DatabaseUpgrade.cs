@@ -69,7 +69,7 @@ internal sealed class DatabaseUpgrade(IServiceProvider services, CommandContext 
             }
 
             if (await rebuild.PendingAsync(cancellationToken) is { Total: > 0 } pending)
-                context.Progress.Report(pending.Done, "requests indexed");
+                context.Progress.Report(pending.Done, "requests done");
             if (step == RebuildStep.Busy)
                 await Task.Delay(RetryInterval, services.GetRequiredService<TimeProvider>(), cancellationToken);
         }

@@ -27,9 +27,18 @@ internal static class RebuildCommand
             context.Progress.Clear();
             foreach (var pending in isCheck ? await services.GetRequiredService<IRebuildStatus>().PendingAsync(cancellationToken) : [])
                 await context.Output.WriteLineAsync($"The {pending.Name} is still being rebuilt and was not checked.");
-            await context.Output.WriteLineAsync($"{result.Approvals} approvals, {result.Different} {(isCheck ? "different" : "rebuilt")}, {result.Erased} erased and skipped");
-            return isCheck && result.Different > 0 ? ExitCodes.Different : ExitCodes.Ok;
+            await context.Output.WriteLineAsync(Summarize(result, isCheck));
+            var remaining = isCheck ? result.Different : result.Unverified;
+            return remaining > 0 ? ExitCodes.Different : ExitCodes.Ok;
         }));
         return command;
+    }
+
+    private static string Summarize(ReadModelResult result, bool isCheck)
+    {
+        if (isCheck)
+            return $"{result.Approvals} approvals, {result.Different} different, {result.Erased} erased and skipped";
+        var summary = $"{result.Approvals} approvals, {result.Different - result.Unverified} rebuilt, {result.Erased} erased and skipped";
+        return result.Unverified == 0 ? summary : $"{summary}, {result.Unverified} not rebuilt because their audit log does not verify";
     }
 }

@@ -27,27 +27,14 @@ internal static class TimeoutCheck
             return "it blames an outage, and there was no fault";
         var mayPass = replay.TimeoutAction == "approve" && !replay.AwaitsMandatoryStage(before) && timeout.Text("reason") != OutageReason;
         var passing = before.Stage + 1 < replay.Stages.Count ? "open the next stage" : "approved";
-        // Version 0.6.0 ignores comments in the timeouts that it handles.
-        var isStopped = !timeout.IsFromPreviousRelease && HasOpenComment(replay, before);
+        var isStopped = HasOpenComment(replay, before);
         var expected = mayPass && !isStopped && IsCompletedBySilence(replay, before, start, run) ? passing : "rejected";
         return actual == expected ? null : $"a timeout was to make it {expected}";
     }
 
-    private static bool HasOpenComment(ApprovalReplay replay, ReplayedState before)
-    {
-        var comments = replay.EventsOf("commented").Where(comment => comment.Version <= before.Version).ToList();
-        var lastOldVersion = comments.FindLast(comment => comment.IsFromPreviousRelease)?.Version ?? 0;
-        return comments.Where(comment => before.VoteOf(comment.Text("by")!)?.Verdict != "approve").Any(Counts);
-
-        bool Counts(ReplayedEvent comment)
-        {
-            var author = comment.Text("by")!;
-            // When 0.6.0 stores a comment, the voting rights of all commenters so far become unknown.
-            if (comment.Version <= lastOldVersion)
-                return author != replay.Requester;
-            return CouldVote(replay, author, replay.At(comment.Version)!);
-        }
-    }
+    private static bool HasOpenComment(ApprovalReplay replay, ReplayedState before) => replay.EventsOf("commented")
+        .Where(comment => comment.Version <= before.Version && before.VoteOf(comment.Text("by")!)?.Verdict != "approve")
+        .Any(comment => CouldVote(replay, comment.Text("by")!, replay.At(comment.Version)!));
 
     /// <summary>True if the person could vote in the open or a later stage.</summary>
     private static bool CouldVote(ApprovalReplay replay, string person, ReplayedState state)

@@ -1,0 +1,99 @@
+using System.Data.Common;
+using System.Text.Json;
+using Approvals.Application.Journal;
+using Approvals.Domain;
+using Approvals.Domain.Audit;
+using Approvals.Storage.Journal;
+
+namespace Approvals.Storage.Maintenance;
+
+/// <summary>Requests whose stored rows were compared with their journal.</summary>
+/// <param name="Ids">All compared requests, in order.</param>
+/// <param name="Different">The derived entry of each request that differs, with the tables in which it differs.</param>
+/// <param name="Faults">Why each of these requests cannot be derived.</param>
+/// <param name="WrongDecisions">The requests whose stored decision differs. No older version explains that.</param>
+internal sealed record StateBatch(
+    IReadOnlyList<Guid> Ids, ILookup<PendingEntry, EntryTable> Different, IReadOnlyDictionary<Guid, string> Faults,
+    IReadOnlyList<Guid> WrongDecisions)
+{
+    public const int MaxRequests = 200;
+
+    /// <summary>A batch ends after this many bytes of requests, because their journal and both copies of their rows are in memory.</summary>
+    private const int MaxBytes = 4_000_000;
+
+    /// <summary>The requests that need a write.</summary>
+    public Guid[] Suspects => [.. Different.Select(found => found.Key.Entry.Id).Concat(Faults.Keys)];
+
+    /// <summary>Compares the first requests that match. The connection must have a snapshot, or lock the requests.</summary>
+    /// <param name="lockClause">The clause that locks the selected requests.</param>
+    public static async Task<StateBatch> ReadAsync(
+        DbConnection connection, SqlDialect dialect, string condition, object values, string lockClause, CancellationToken token)
+    {
+        var found = await connection.QueryAsync(
+            $"""
+            SELECT id, version, head_hash, state, octet_length(request) FROM approval_requests
+            WHERE {condition} ORDER BY id LIMIT {MaxRequests} {dialect.Lock(lockClause)}
+            """,
+            values, row => new Stored(row.GetGuid(0), (row.GetInt32(1), row.GetString(2)), row.GetString(3), row.GetInt32(4)), token);
+        var requests = WithinSizeLimit(found);
+        Guid[] ids = [.. requests.Select(request => request.Id)];
+        var chains = await JournalRows.ReadAsync(connection, dialect, ids, token);
+        var entries = new List<PendingEntry>();
+        var faults = new Dictionary<Guid, string>();
+        foreach (var request in requests)
+        {
+            var derivation = Derivation.Of(request.Id, [.. chains[request.Id]], request.Head).With(RecentCommandsIn(request.State));
+            if (derivation.Entry is { } entry)
+                entries.Add(new PendingEntry(entry, CancellationToken.None));
+            else if (derivation.Fault is { } fault)
+                faults[request.Id] = fault;
+        }
+
+        var different = await ReadModelTables.WithoutWords(dialect).CompareAsync(connection, entries, token);
+        var wrongDecisions =
+            from request in requests
+            join changed in different on request.Id equals changed.Key.Entry.Id
+            where ChainVerifier.DecisionFault(changed.Key.Entry.Rows, request.State) is not null
+            select request.Id;
+        return new StateBatch(ids, different, faults, [.. wrongDecisions]);
+    }
+
+    /// <summary>Replaces the rows that differ, and records the faults. The transaction must have locked the requests.</summary>
+    public async Task WriteAsync(DbConnection connection, SqlDialect dialect, CancellationToken cancellationToken)
+    {
+        await ReadModelTables.WithoutWords(dialect).WriteAsync(connection, Different, cancellationToken);
+        await OutdatedRequests.RemoveAsync(connection, dialect, [.. Ids], cancellationToken);
+        foreach (var (id, fault) in Faults)
+            await OutdatedRequests.AddFaultAsync(connection, id, fault, cancellationToken);
+    }
+
+    private static List<Stored> WithinSizeLimit(IReadOnlyList<Stored> requests)
+    {
+        var taken = new List<Stored>();
+        var bytes = 0L;
+        foreach (var request in requests)
+        {
+            if (bytes >= MaxBytes)
+                break;
+            taken.Add(request);
+            bytes += request.Bytes;
+        }
+
+        return taken;
+    }
+
+    private static IReadOnlyList<RecentCommand> RecentCommandsIn(string state)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(state, DomainJson.Compact.ApprovalSnapshot)?.RecentCommands ?? [];
+        }
+        catch (JsonException)
+        {
+            // No command can have changed a state that cannot be read.
+            return [];
+        }
+    }
+
+    private sealed record Stored(Guid Id, (int Version, string Hash) Head, string State, int Bytes);
+}

@@ -1,0 +1,5 @@
+-- Loses nothing.
+DROP FUNCTION mark_request_outdated CASCADE;
+DROP TABLE outdated_requests;
+DROP TABLE state_rebuild;
+ALTER TABLE approval_requests DROP COLUMN written_version;

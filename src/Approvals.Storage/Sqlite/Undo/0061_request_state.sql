@@ -1,0 +1,6 @@
+-- Loses nothing.
+DROP TRIGGER approval_requests_outdated_new;
+DROP TRIGGER approval_requests_outdated;
+DROP TABLE outdated_requests;
+DROP TABLE state_rebuild;
+ALTER TABLE approval_requests DROP COLUMN written_version;

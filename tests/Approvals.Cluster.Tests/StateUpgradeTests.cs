@@ -1,0 +1,62 @@
+using Approvals.Cluster.Tests.Restoring;
+using Approvals.Cluster.Tests.Support;
+using Approvals.Testing;
+
+namespace Approvals.Cluster.Tests;
+
+/// <summary>The released servers write the state, and this build derives it again without a manual step.</summary>
+[Collection("Under load")]
+[Trait("Tier", "System")]
+public sealed class StateUpgradeTests
+{
+    private const string Clean = "1 approvals, 0 different, 0 erased and skipped\n";
+
+    private static readonly Person Ci = Person.Of("ci", "requester");
+    private static readonly Person Ann = Person.Of("ann", "approver");
+    private static readonly Person Operator = Person.Of("olga", "operator");
+
+    [Theory]
+    [InlineData("sqlite")]
+    [InlineData("postgres")]
+    public async Task Approver_whom_an_operator_replaced_under_0_6_0_cannot_take_the_vote_back(string provider)
+    {
+        await using var site = await Installation.CreateAsync(provider);
+        await site.StartAsync(ReleasedServer.Of("0.6.0"));
+        var path = await ReplaceAnnAsync(site.Node.Client);
+        await site.StopAsync();
+
+        await site.StartAsync();
+
+        (await Ann.DeleteAsync(site.Node.Client, path + "/delegate")).Status.ShouldBe(403);
+        (await Ann.PostAsync(site.Node.Client, path + "/approve")).Status.ShouldBe(403);
+        await Eventually.Async(async () => await site.RunAsync("approvals-server rebuild --check") == Clean);
+    }
+
+    [Theory]
+    [InlineData("sqlite")]
+    [InlineData("postgres")]
+    public async Task Comment_that_the_previous_release_stores_after_a_rollback_is_noticed_and_is_not_tampering(string provider)
+    {
+        await using var site = await Installation.CreateAsync(provider);
+        await site.StartAsync();
+        var path = await ReplaceAnnAsync(site.Node.Client);
+        await site.StopAsync();
+        await site.StartAsync(ReleasedServer.Previous);
+        (await Ci.PostAsync(site.Node.Client, path + "/comments", new { text = "Ready." })).Status.ShouldBe(201);
+        await site.StopAsync();
+
+        (await site.RunAsync("approvals-server rebuild --check")).ShouldContain("The request state is still being rebuilt");
+        await site.StartAsync();
+
+        (await Ann.DeleteAsync(site.Node.Client, path + "/delegate")).Status.ShouldBe(403);
+        await Eventually.Async(async () => await site.RunAsync("approvals-server rebuild --check") == Clean);
+    }
+
+    private static async Task<string> ReplaceAnnAsync(HttpClient node)
+    {
+        var created = await Ci.PostAsync(node, "/api/approvals", new { title = "Release", approvers = (string[])["user:ann"] });
+        var path = "/api/approvals/" + created.Text("id");
+        (await Operator.PostAsync(node, path + "/replace", new { from = "user:ann", to = "user:bob" })).Status.ShouldBe(200);
+        return path;
+    }
+}

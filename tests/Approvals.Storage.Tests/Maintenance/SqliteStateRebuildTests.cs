@@ -1,0 +1,11 @@
+using Approvals.Storage.Tests.Support;
+
+namespace Approvals.Storage.Tests.Maintenance;
+
+public sealed class SqliteStateRebuildTests : StateRebuildContract
+{
+    protected override Task<Database> NewDatabaseAsync() => SqliteFile.WithSchemaAsync();
+
+    protected override Task TamperAsync(string sql) =>
+        Database.QueryAsync($"DROP TRIGGER approval_audit_log_append_only; DROP TRIGGER approval_audit_log_never_deleted; {sql}");
+}
