@@ -42,6 +42,7 @@ public sealed class LostDatabaseTests : IDisposable
             await RunAsync(0, "db", "backup", backup);
         }
 
+        await SqliteLock.WaitForReleaseAsync(Database);
         await LoseAsync(loss);
 
         await ShouldRefuseToPrepareAsync();

@@ -210,22 +210,8 @@ internal sealed class RestoredSite(string provider, params (string Key, string V
         if (running is { } site)
             await site.DisposeAsync();
         running = null;
-        // The host's own thread can still be closing the database. It releases the lock last.
-        if (IsSqlite && File.Exists(database + ".lock"))
-            await Eventually.Async(IsUnlocked);
-    }
-
-    private bool IsUnlocked()
-    {
-        try
-        {
-            File.Open(database + ".lock", FileMode.Open, FileAccess.ReadWrite, FileShare.None).Dispose();
-            return true;
-        }
-        catch (IOException)
-        {
-            return false;
-        }
+        if (IsSqlite)
+            await SqliteLock.WaitForReleaseAsync(database);
     }
 
     private void UseLog(IServiceCollection services)
