@@ -64,7 +64,8 @@ internal sealed class SqliteDatabase : SqlDatabase, IDisposable
 
     public string ReaderConnectionString { get; }
 
-    public bool Exists => File.Exists(path);
+    /// <summary>An empty file is not a database.</summary>
+    public bool Exists => !SqliteFiles.IsMissingOrEmpty(path);
 
     public SqliteFirstUse FirstUse { get; }
 
