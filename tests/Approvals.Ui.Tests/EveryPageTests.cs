@@ -14,7 +14,7 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
     /// <summary>Links that lead to a download or to the API reference.</summary>
     private static readonly string[] NotPages =
     [
-        "/history.csv", "/audit/export", "/people/export", "/approvals/*/context.json",
+        "/history.csv", "/audit/export", "/approvals/*/context.json",
         "/docs", "/openapi/v1.json", "/.well-known/jwks.json",
     ];
 

@@ -9,7 +9,7 @@ public static class SeenNotices
 {
     public const string Field = "notices";
 
-    /// <summary>Returns null for the page of an older node, which has no such field. Its vote is not held.</summary>
+    /// <summary>Returns null if the form has no such field. Like a vote through the API, its vote is not held.</summary>
     public static ShownNotices? Read(IFormCollection form, Approval current) =>
         form.ContainsKey(Field) ? new ShownNotices(current, form[Field].ToString()) : null;
 }

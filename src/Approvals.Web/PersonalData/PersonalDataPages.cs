@@ -22,7 +22,6 @@ internal static class PersonalDataPages
         // Without a cast, a handler that takes only the context is a RequestDelegate, whose result is ignored.
         pages.For(Roles.Operator | Roles.Auditor, "operator or auditor").MapGet("/people", (Delegate)Show);
         pages.MapGet("/people/data", ShowForm);
-        pages.MapGet("/people/export", (HttpContext context) => ForOperators(context) ?? Results.Redirect(context.Links().To(ExportOf(context.Request.Query["name"].ToString()))));
         var forms = pages.MapForms();
         forms.MapPost("/people/export", (Delegate)Export);
         forms.MapPost("/people/sign-out", SignOut);

@@ -18,7 +18,6 @@ public sealed record PreferenceForm
 
     /// <summary>
     /// A digest of the stored preferences from which the form was filled. The form replaces all of them, so it is refused when others are stored by then.
-    /// Empty in a page of a version of the service that did not have it.
     /// </summary>
     public string Version { get; init; } = "";
 

@@ -33,7 +33,7 @@ internal sealed record Route(string Method, string Path, IReadOnlyList<string> Q
             ("/statistics", ["days", "automatic", "policy"]),
             ("/approvals/{id}/review", ["page", "at", "q"]),
             ("/audit", ["actor", "type", "subject", "from", "to", "cursor"]), ("/audit/evidence", ["from", "to"]),
-            ("/cluster", ["leaving"]), ("/people", []), ("/people/export", ["name"]), ("/sign-in", ["returnUrl"]),
+            ("/cluster", ["leaving"]), ("/people", []), ("/sign-in", ["returnUrl"]),
         })
             yield return new Route("GET", path, query, [], null);
         foreach (var path in new[] { "/sign-out", "/approvals/batch", "/approvals/{id}/approve", "/settings", "/people/erase" })

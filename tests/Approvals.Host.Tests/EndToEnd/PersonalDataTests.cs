@@ -163,10 +163,6 @@ public abstract class PersonalDataTests(SharedServices services)
         (await service.GetAsync(Root, "/cluster")).Expect(200).Text.ShouldContain("href=\"/people\"");
         (await service.GetAsync(Root, "/people")).Expect(200).Text.ShouldContain("href=\"/people/data\"");
         (await service.GetAsync(Root, "/people/data")).Expect(200).Text.ShouldContain("action=\"/people/erase\"");
-        using var request = new HttpRequestMessage(HttpMethod.Get, "/people/export?name=bob@company.com") { Headers = { { "Authorization", "Bearer " + Root.Token } } };
-        using var client = service.NewClient(followsRedirects: false);
-        using var response = await client.SendAsync(request);
-        response.Headers.Location!.OriginalString.ShouldBe("/api/people/bob%40company.com/export");
         (await service.GetAsync(Bob, "/people")).Expect(403);
     }
 

@@ -56,7 +56,7 @@ public static class SessionClaims
         };
     }
 
-    /// <summary>Returns null for the development sign-in, and for a cookie of a version that stored only the name.</summary>
+    /// <summary>Returns null unless the session has the issuer and subject of an SSO sign-in.</summary>
     private static ShownPerson? ShownBy(ClaimsPrincipal principal, Principal self, DateTimeOffset? asOf) =>
         (principal.FindFirstValue(Issuer), principal.FindFirstValue(Subject)) is not ({ } issuer, { } subject) ? null : new ShownPerson
         {

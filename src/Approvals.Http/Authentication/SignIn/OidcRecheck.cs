@@ -61,10 +61,8 @@ public sealed class OidcRecheck(
         // Whoever has the copy of a cookie must not get new tokens from the provider after the session has ended.
         if (await MayHaveEndedAsync(context))
             return;
-        // A cookie of a version that gave sessions no ids cannot be renewed.
-        var answer = Session.IdOf(context.Properties) is { } session
-            ? await RenewOnceAsync(session, context.Principal!, context.Properties, context.HttpContext)
-            : (Outcome.Unknown, null);
+        var session = Session.IdOf(context.Properties)!.Value;
+        var answer = await RenewOnceAsync(session, context.Principal!, context.Properties, context.HttpContext);
         // The person may have signed out or in again meanwhile. Then this answer must not replace the newer cookie.
         if (await MayHaveEndedAsync(context))
             return;
