@@ -48,10 +48,10 @@ public sealed class PreviousReleaseTests
         return path;
     }
 
-    /// <summary>The list finds the request through the columns that the triggers used to fill.</summary>
+    /// <summary>A superseded approval is listed as revoked. The list finds it through the columns of its concurrency group.</summary>
     private static async Task ShouldListAsSupersededAsync(HttpClient node, string path)
     {
-        var list = await Ci.GetAsync(node, "/api/approvals/history?effectiveStatus=superseded");
+        var list = await Ci.GetAsync(node, "/api/approvals/history?effectiveStatus=revoked");
         list.Status.ShouldBe(200, list.Body.ToString());
         var listed = list.Body!.Value.GetProperty("items").EnumerateArray().ShouldHaveSingleItem();
         path.ShouldEndWith(listed.GetProperty("id").GetString()!);
