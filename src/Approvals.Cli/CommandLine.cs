@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
-using Approvals.Cli.Arguments;
 using Approvals.Cli.Commands;
 using Approvals.Cli.Errors;
 using Approvals.Cli.Help;
@@ -25,35 +24,24 @@ internal sealed class CommandLine(
 
     public SignalRouter Signals { get; } = new();
 
-    /// <returns>The exit code: one of <see cref="ExitCodes"/>, or that of the first release for a line that was written for it.</returns>
+    /// <returns>The exit code: one of <see cref="ExitCodes"/>.</returns>
     public async Task<int> RunAsync(string[] args, CancellationToken cancellationToken = default)
     {
         var terminal = new Terminal(input ?? TextReader.Null, output, error, environment);
         var session = new Session(terminal, environment, handler, time) { Signals = Signals };
-        var isEarlier = false;
         try
         {
             // After "--", the option --help would be an argument of a command that 'approvals run' starts.
             var words = args is ["help", .. var topic] ? [.. topic.TakeWhile(word => word != "--"), "--help"] : args;
             var parsed = Parse(Commands(session), words);
-            // Only a line that means nothing today can have earlier words, because any word can also be the value of an option.
-            if (parsed.Errors.Count > 0)
-            {
-                var today = EarlierWords.Replace(args);
-                isEarlier = !today.SequenceEqual(args);
-                // Scripts look for "status": "approved" in it.
-                session.IndentsJson = isEarlier;
-                parsed = Parse(Commands(session), today);
-            }
-
             if (parsed.Action is ParseErrorAction)
             {
                 var usage = WriteUsageErrors(parsed, session);
-                return HookCommand.RefuseUsage(session, parsed) ?? CodeOf(usage);
+                return HookCommand.RefuseUsage(session, parsed) ?? usage;
             }
 
-            return CodeOf(await parsed.InvokeAsync(
-                new InvocationConfiguration { Output = output, Error = error, EnableDefaultExceptionHandler = false, ProcessTerminationTimeout = null }, cancellationToken));
+            return await parsed.InvokeAsync(
+                new InvocationConfiguration { Output = output, Error = error, EnableDefaultExceptionHandler = false, ProcessTerminationTimeout = null }, cancellationToken);
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
@@ -62,26 +50,24 @@ internal sealed class CommandLine(
         catch (OperationCanceledException stopped) when (ParentProcess.HasExited && stopped.InnerException is not TimeoutException)
         {
             // The wait has already said what happened to the request.
-            return CodeOf(ExitCodes.Error);
+            return ExitCodes.Error;
         }
         catch (UsageException wrong)
         {
             error.WriteLine(wrong.Message);
-            return CodeOf(ExitCodes.Usage);
+            return ExitCodes.Usage;
         }
         catch (NotAppliedException unapproved)
         {
             session.Terminal.Tell(unapproved.Message);
-            return CodeOf(unapproved.ExitCode);
+            return unapproved.ExitCode;
         }
         catch (Exception fault)
         {
             var message = TlsFailure.Explain(fault) ?? fault.Message;
             error.WriteLine(fault is ApprovalsException refusal ? session.Explain(refusal) : ErrorText.OnOneLine(message));
-            return CodeOf(fault is ApprovalsException refused ? ExitCodes.OfRefusal(refused.Code) : ExitCodes.Error);
+            return fault is ApprovalsException refused ? ExitCodes.OfRefusal(refused.Code) : ExitCodes.Error;
         }
-
-        int CodeOf(int code) => isEarlier ? EarlierWords.CodeOf(code) : code;
     }
 
     public static ParseResult Parse(RootCommand commands, IReadOnlyList<string> args) => commands.Parse(args, Configuration);

@@ -71,9 +71,6 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
     /// <summary>The root of the service, with a slash at the end; null before the first connection.</summary>
     public Uri? Address { get; private set; }
 
-    /// <summary>Whether JSON has line breaks and spaces. A terminal always gets them.</summary>
-    public bool IndentsJson { get; set; }
-
     /// <summary>True if the last JSON response says that its call created something. A call that repeats a key does not.</summary>
     public bool HasJustCreated => lastAnswer.Status == HttpStatusCode.Created;
 
@@ -178,7 +175,7 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
         terminal.Tell(message);
     }
 
-    private void PrintJson(string json) => terminal.Output.WriteLine(IndentsJson || terminal.IsOutputTerminal ? JsonText.Indent(json) : json);
+    private void PrintJson(string json) => terminal.Output.WriteLine(terminal.IsOutputTerminal ? JsonText.Indent(json) : json);
 
     private HttpClient Connect(ParseResult parsed, HttpMessageHandler through, string? given = null)
     {

@@ -8,15 +8,8 @@ namespace Approvals.Client;
 /// <summary>Answers "may the action run now?" from the server's effective status. The local clock is never used.</summary>
 internal static class ApprovalCheck
 {
-    /// <summary>Reads an approval whose <see cref="Approval.EffectiveStatus"/> is set, even if the server is older than 0.3.0.</summary>
-    public static async Task<Approval> ReadAsync(Repeater repeater, Guid id, CancellationToken cancellationToken)
-    {
-        var call = Call.Get($"api/approvals/{id:D}");
-        var approval = await repeater.SendAsync(call, ClientJson.Default.Approval, cancellationToken).ConfigureAwait(false);
-        if (approval.EffectiveStatus is not null)
-            return approval;
-        return await OlderServers.AddEffectiveStatusAsync(repeater, approval, cancellationToken).ConfigureAwait(false);
-    }
+    public static Task<Approval> ReadAsync(Repeater repeater, Guid id, CancellationToken cancellationToken) =>
+        repeater.SendAsync(Call.Get($"api/approvals/{id:D}"), ClientJson.Default.Approval, cancellationToken);
 
     /// <exception cref="ApprovalsException">The action must not run.</exception>
     public static async Task<Approval> EnsureApprovedAsync(Repeater repeater, Guid id, CancellationToken cancellationToken)
@@ -41,15 +34,6 @@ internal static class ApprovalCheck
         EffectiveStatus.Expired => Refusal(current, HttpStatusCode.Gone, ErrorCodes.Expired, DescribeExpiration(current)),
         EffectiveStatus.Revoked => Refusal(current, HttpStatusCode.Gone, ErrorCodes.Revoked, DescribeRevocation(current)),
         _ => Refusal(current, HttpStatusCode.Conflict, ErrorCodes.NotApproved, DescribeDecision(current)),
-    };
-
-    /// <summary>The status that the response of a server older than 0.3.0 shows. Such a response does not show an expiration.</summary>
-    public static EffectiveStatus RecordedStatusOf(Approval approval) => approval.Status switch
-    {
-        ApprovalStatus.Approved => approval.Revoked is null ? EffectiveStatus.Approved : EffectiveStatus.Revoked,
-        ApprovalStatus.Rejected => EffectiveStatus.Rejected,
-        ApprovalStatus.Cancelled => EffectiveStatus.Cancelled,
-        _ => EffectiveStatus.Pending,
     };
 
     /// <summary>Describes a rejection or cancellation.</summary>

@@ -123,7 +123,7 @@ public sealed class ApprovalsClient : IApprovalsClient
         CreateApproval request, string key, Guid? continued, CancellationToken cancellationToken) =>
         ChangeAsync(CreateUntilCollectedCall(request, key, continued), cancellationToken);
 
-    /// <param name="continued">The previous request of the same run. Servers before 0.6.0 refuse it.</param>
+    /// <param name="continued">The previous request of the same run.</param>
     internal static Call CreateUntilCollectedCall(CreateApproval request, string key, Guid? continued = null)
     {
         var continues = continued is null ? "" : $"&continues={continued:D}";
@@ -146,10 +146,6 @@ public sealed class ApprovalsClient : IApprovalsClient
     /// <inheritdoc/>
     public Task<Approval> EnsureApprovedAsync(Guid id, CancellationToken cancellationToken = default) =>
         ApprovalCheck.EnsureApprovedAsync(repeater, id, cancellationToken);
-
-    /// <summary>Like <see cref="GetAsync"/>, but sets <see cref="Approval.EffectiveStatus"/> even before server 0.3.0.</summary>
-    internal Task<Approval> GetCurrentAsync(Guid id, CancellationToken cancellationToken) =>
-        ApprovalCheck.ReadAsync(repeater, id, cancellationToken);
 
     /// <inheritdoc/>
     public Task<Approval> ApproveAsync(Guid id, ApproveBody? body = null, CancellationToken cancellationToken = default) =>
@@ -177,12 +173,11 @@ public sealed class ApprovalsClient : IApprovalsClient
 
     /// <summary>Cancels a request because the program that waits for it gives up.</summary>
     /// <param name="reason">One of <see cref="WithdrawalReasons"/>.</param>
-    internal Task<Approval> WithdrawAsync(Guid id, string reason, CancellationToken cancellationToken) =>
-        ChangeAsync(WithdrawalCall(PathOf(id, "/cancel"), reason), cancellationToken);
-
-    /// <summary>Like <see cref="WithdrawAsync"/>, but revokes a request that is already approved.</summary>
-    internal Task<Approval> WithdrawApprovedAsync(Guid id, string reason, CancellationToken cancellationToken) =>
-        ChangeAsync(WithdrawalCall(PathOf(id, "/revoke"), reason), cancellationToken);
+    internal Task<Approval> WithdrawAsync(Guid id, string reason, CancellationToken cancellationToken)
+    {
+        var call = Call.Post(PathOf(id, "/cancel"), new ReasonBody(reason), ClientJson.Default.ReasonBody);
+        return ChangeAsync(call with { ReasonCode = ReasonCodes.Withdrawn }, cancellationToken);
+    }
 
     /// <inheritdoc/>
     public Task<Approval> RevokeAsync(Guid id, string reason, CancellationToken cancellationToken = default) =>
@@ -262,7 +257,7 @@ public sealed class ApprovalsClient : IApprovalsClient
                 ReportComment(comment);
         }
 
-        return waits.RunUntilStartAsync(waiting.Id, ReportChange, new CommentWatch(waiting, ReportComment), cancellationToken);
+        return waits.RunAsync(waiting.Id, ReportChange, new CommentWatch(waiting, ReportComment), cancellationToken);
 
         void ReportComment(Comment comment) => report(LogText.Line($"Comment from {comment.By}: {comment.Text}"));
 
@@ -312,9 +307,6 @@ public sealed class ApprovalsClient : IApprovalsClient
     };
 
     private static string PathOf(Guid id, string rest = "") => $"api/approvals/{id:D}{rest}";
-
-    private static Call WithdrawalCall(string path, string reason) =>
-        Call.Post(path, new ReasonBody(reason), ClientJson.Default.ReasonBody) with { ReasonCode = ReasonCodes.Withdrawn };
 
     private static Call RedeemCall(Guid id, string audience, JsonElement? context)
     {

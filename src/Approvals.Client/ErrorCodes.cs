@@ -12,6 +12,9 @@ public static class ErrorCodes
     /// <summary>The call was not sent, because the token file or the GitHub Actions token endpoint supplied no token.</summary>
     public const string TokenUnavailable = "token-unavailable";
 
+    /// <summary>The response shows that the server is older than 0.7.0. The call may have had its effect. Do not retry it.</summary>
+    public const string ServerTooOld = "server-too-old";
+
     /// <summary>403: the roles of the caller do not allow this.</summary>
     public const string Forbidden = "forbidden";
 

@@ -238,8 +238,7 @@ public interface IApprovalsClient
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <returns>The approval with <see cref="Approval.Result"/> set.</returns>
     /// <exception cref="ApprovalsException">
-    /// 403 unless the caller is the requester; 409 <c>not-decided</c>, <c>not-approved</c> or <c>already-reported</c>; or 404 from a
-    /// server older than 0.3.0.
+    /// 403 unless the caller is the requester; 409 <c>not-decided</c>, <c>not-approved</c> or <c>already-reported</c>.
     /// </exception>
     Task<Approval> ReportResultAsync(Guid id, ResultReport report, CancellationToken cancellationToken = default);
 

@@ -1,8 +1,6 @@
 namespace Approvals.Client;
 
-/// <summary>
-/// The reasons with which waiting programs withdraw their requests. Versions before 0.6.0 compare them, so their wording must not change.
-/// </summary>
+/// <summary>The reasons with which waiting programs withdraw their requests.</summary>
 internal static class WithdrawalReasons
 {
     public const string CommandEnded = "The command that waited for the decision has ended.";

@@ -1,11 +1,10 @@
-using System.Net;
 using System.Text.Json.Nodes;
 using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 
 namespace Approvals.Cli.Tests;
 
-/// <summary><c>status</c>, <c>comment</c>, <c>show --web</c>, lists and the log of <c>run</c>. Older servers are scripted.</summary>
+/// <summary><c>status</c>, <c>comment</c>, <c>show --web</c>, lists and the log of <c>run</c>.</summary>
 [Trait("Tier", "Exhaustive")]
 public sealed class EverydayCommandTests(RealService service) : IClassFixture<RealService>
 {
@@ -14,7 +13,6 @@ public sealed class EverydayCommandTests(RealService service) : IClassFixture<Re
     private static readonly string Requester = Tokens.Create("ci", ["requester"], []);
     private static readonly string Ann = Tokens.Create("ann", ["approver"], []);
     private static readonly string Operator = Tokens.Create("olivia", ["operator"], []);
-    private static readonly string Page = $$"""{"items":[{{FakeService.Approval()}}]}""";
 
     [Fact]
     public async Task Status_separates_the_requests_to_vote_on_from_own_requests()
@@ -115,28 +113,6 @@ public sealed class EverydayCommandTests(RealService service) : IClassFixture<Re
     }
 
     [Fact]
-    public async Task Older_server_never_gives_an_unfiltered_list()
-    {
-        var refused = new Run(1, "", "This server version cannot filter by policy. Upgrade it, or omit --policy.\n");
-        (await Run.Async(Refusing(new FakeService(), "policy"), "list", "--policy", "refunds")).ShouldBe(refused);
-        (await Run.Async(new FakeService().On(Pending, Page), "list", "--policy", "refunds")).ShouldBe(refused);
-    }
-
-    [Fact]
-    public async Task Status_says_what_an_older_server_omits()
-    {
-        var older = Refusing(new FakeService(), "warnings").On(Pending, Page);
-        Refusing(older, "own").On(Pending, Page).On("GET /api/approvals/history", """{"items":[]}""");
-        older.On("GET /api/me", """{"principal":"service:ci","roles":[],"groups":[]}""");
-
-        var run = await Run.Async(older, "status");
-
-        run.Exit.ShouldBe(0, run.Error);
-        run.Error.ShouldMatch(@"^Warnings are not marked.*\nRuns that you started can be missing");
-        older.Has($"{Pending}?requester=service%3Aci").ShouldBeTrue();
-    }
-
-    [Fact]
     public async Task Comment_comes_from_an_option_or_standard_input()
     {
         var id = await CreateAsync(Requester, "Discussed");
@@ -194,10 +170,6 @@ public sealed class EverydayCommandTests(RealService service) : IClassFixture<Re
         (await running).ShouldBe(exit, error.ToString());
         error.ToString().ShouldContain(log);
     }
-
-    private static FakeService Refusing(FakeService older, string parameter) => older.On(
-        Pending, $$"""{"status":400,"errors":{"{{parameter}}":["Unknown query name."]},"code":"invalid-request"}""",
-        HttpStatusCode.BadRequest, "application/problem+json");
 
     private async Task<string> CreateAsync(string token, string title, params string[] options)
     {

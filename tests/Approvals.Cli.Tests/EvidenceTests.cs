@@ -108,12 +108,12 @@ public sealed class EvidenceTests(RealService service) : IClassFixture<RealServi
     }
 
     [Fact]
-    public async Task Cli_of_version_0_4_0_verifies_a_new_export()
+    public async Task Cli_of_the_previous_release_verifies_a_new_export()
     {
         await ExportAsync();
         var archive = Path.Combine(folder.FullName, "evidence.zip");
         await File.WriteAllBytesAsync(archive, await http.GetByteArrayAsync(new Uri("/api/audit/export", UriKind.Relative)));
-        var cli = Path.Combine(Path.GetDirectoryName(ReleasedServer.Of("0.4.0"))!, "cli", "approvals.dll");
+        var cli = Path.Combine(Path.GetDirectoryName(ReleasedServer.Previous)!, "cli", "approvals.dll");
 
         var output = await Tool.RunAsync("dotnet", cli, "audit", "verify-export", archive, "--jwks", Keys, "-o", "json");
 

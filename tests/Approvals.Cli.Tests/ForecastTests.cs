@@ -1,4 +1,3 @@
-using System.Net;
 using Approvals.Cli.Tests.Support;
 
 namespace Approvals.Cli.Tests;
@@ -23,11 +22,9 @@ public sealed class ForecastTests
         (await ShowAsync(service)).ShouldContain("then " + Forecast);
     }
 
-    [Theory]
-    [InlineData(Content + "}", HttpStatusCode.OK)]
-    [InlineData("{}", HttpStatusCode.NotFound)]
-    public async Task Show_promises_no_outcome_if_the_server_has_no_forecast(string content, HttpStatusCode status) =>
-        (await ShowAsync(new FakeService().On(Show, Pending).On(Show + "/content", content, status))).ShouldContain(NoPromise);
+    [Fact]
+    public async Task Show_promises_no_outcome_if_the_server_has_no_forecast() =>
+        (await ShowAsync(new FakeService().On(Show, Pending).On(Show + "/content", Content + "}"))).ShouldContain(NoPromise);
 
     [Fact]
     public async Task Approval_by_votes_after_silence_names_both() =>

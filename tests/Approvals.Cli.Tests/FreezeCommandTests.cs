@@ -79,7 +79,8 @@ public sealed class FreezeCommandTests
     public async Task Wait_for_a_used_approval_does_not_succeed_during_a_freeze()
     {
         var used = Frozen.Replace("\"pending\",\"hold\"", "\"approved\",\"startHold\"", StringComparison.Ordinal);
-        var service = new FakeService().On($"GET {Request}", used).On($"GET {Request}/decision", used);
+        var refusal = $$"""{"status":409,"code":"frozen","approval":{{used}}}""";
+        var service = new FakeService().On($"GET {Request}", used).On($"GET {Request}/decision", refusal, HttpStatusCode.Conflict);
 
         var run = await Run.Async(service, "wait", FakeService.Id, "--wait-for", "100ms");
 

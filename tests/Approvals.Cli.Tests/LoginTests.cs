@@ -89,14 +89,6 @@ public sealed class LoginTests : IDisposable
         sent.ShouldBeEmpty();
     }
 
-    [Fact]
-    public async Task Server_without_the_device_flow_gets_a_key()
-    {
-        service.On("GET /api/me", Caller);
-        service.Refuse("POST /api/device/code", HttpStatusCode.NotFound, "not-found", "");
-        (await RunAsync("login --allow vote", "ak_secret")).Output.ShouldContain("as service:ci");
-    }
-
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

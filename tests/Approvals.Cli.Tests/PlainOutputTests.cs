@@ -27,13 +27,6 @@ public sealed class PlainOutputTests
     }
 
     [Fact]
-    public async Task Short_ID_needs_a_server_that_can_resolve_it()
-    {
-        var service = new FakeService().Refuse(Find, HttpStatusCode.NotFound, "not-found", "No such approval.");
-        (await Run.Async(service, "cancel", "00000001")).Error.ShouldContain("Use the full ID.");
-    }
-
-    [Fact]
     public void Row_is_cut_to_the_width_of_the_terminal()
     {
         using var output = new StringWriter();

@@ -35,17 +35,6 @@ public sealed class PolicyTests : IDisposable
         service.Calls.Select(call => call.Line).ShouldBe([List, DryRun]);
     }
 
-    [Fact]
-    public async Task Policy_is_applied_without_its_source_if_the_server_refuses_that_parameter()
-    {
-        const string Refusal = """{"status":400,"code":"invalid-request","errors":{"source":["Unknown query name."]}}""";
-        var service = new FakeService().On(List, """{"items":[]}""").On(Put, Stored()).On(Put, Refusal, HttpStatusCode.BadRequest, "application/problem+json").On(Put, Stored());
-
-        (await Run.Async(service, "policy", "apply", FileOf("production.json", Written))).Exit.ShouldBe(0);
-
-        service.Calls.Select(call => call.Line).ShouldBe([List, DryRun, Put + "?source=production.json", Put]);
-    }
-
     [Theory]
     [InlineData("approvers:\n  # - user:ann\n", "line 1: approvers has no value")]
     [InlineData("stages:\n- rules:\n  - from:\n    # - user:ann\n    min: 1\n", "line 3: from has no value")]
@@ -104,7 +93,7 @@ public sealed class PolicyTests : IDisposable
     public async Task Blank_requesters_only_warn_in_a_replay()
     {
         const string Replay = "POST /api/policies/production/replay";
-        var service = new FakeService().On(Replay, """{"examined":0,"skipped":0,"items":[],"nextCursor":null}""");
+        var service = new FakeService().On(Replay, """{"examined":0,"skipped":0,"items":[],"changedFields":[],"notSimulated":[]}""");
 
         var run = await Run.Async(service, "policy", "replay", FileOf("production.yaml", BlankRequesters));
 
@@ -157,7 +146,7 @@ public sealed class PolicyTests : IDisposable
     {
         var service = new FakeService().On(List, Items(Stored(min: 1))).On(Put, Stored());
         var run = await Run.Async(service, "policy", "apply", FileOf("production.json", Written), "-o", "json");
-        run.ShouldBe(new Run(0, """[{"name":"production","result":"changed","differences":[{"field":"requireMinApprovers","before":1,"after":2}]}]""" + "\n", ""));
+        run.ShouldBe(new Run(0, """[{"name":"production","result":"changed","differences":[{"field":"requireMinApprovers","before":1,"after":2}],"warnings":[]}]""" + "\n", ""));
     }
 
     [Fact]
@@ -319,7 +308,7 @@ public sealed class PolicyTests : IDisposable
 
     /// <summary>A policy as the service answers it.</summary>
     private static string Stored(string name = "production", int version = 3, string approvers = """["group:release"]""", int min = 2) =>
-        $$"""{"name":"{{name}}","version":{{version}},"updatedAt":"2026-01-31T09:00:00.000Z","updatedBy":"user:olivia","requesters":["service:ci"],"approvers":{{approvers}},"requireMinApprovers":{{min}},"timeoutMs":3600000,"validForMs":null}""";
+        $$"""{"name":"{{name}}","version":{{version}},"updatedAt":"2026-01-31T09:00:00.000Z","updatedBy":"user:olivia","requesters":["service:ci"],"approvers":{{approvers}},"requireMinApprovers":{{min}},"timeoutMs":3600000,"validForMs":null,"warnings":[]}""";
 
     private static string Items(params string[] policies) => $$"""{"items":[{{string.Join(',', policies)}}]}""";
 

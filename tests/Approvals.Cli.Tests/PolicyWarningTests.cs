@@ -56,18 +56,6 @@ public sealed class PolicyWarningTests(RealService service) : IClassFixture<Real
         Codes(JsonElement.Parse(json.Output)[0]).ShouldContain("form-not-enforced", StringComparer.Ordinal);
     }
 
-    [Fact]
-    public async Task Strict_mode_fails_if_the_server_does_not_report_warnings()
-    {
-        var older = new FakeService().On("GET /api/policies", """{"items":[]}""").On("PUT /api/policies/risky", Risky);
-
-        var run = await Run.Async(older, Risky, CancellationToken.None, "policy", "apply", "-", "--strict");
-
-        run.Exit.ShouldBe(1);
-        run.Error.ShouldContain("--strict requires version 0.3.0 or later");
-        older.Calls.Select(call => call.Line).ShouldBe(["GET /api/policies", "PUT /api/policies/risky?dryRun=true"]);
-    }
-
     private static bool IsExamples(JsonElement difference) => difference.GetProperty("field").ValueEquals("examples");
 
     private static IEnumerable<string> Codes(JsonElement outcome) =>

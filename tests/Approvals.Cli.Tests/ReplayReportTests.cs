@@ -24,11 +24,10 @@ public sealed class ReplayReportTests : IDisposable
         JsonNode.Parse(await ReplayAsync(page, "-o", "json"))!["changedFields"]!.ToJsonString().ShouldBe("""["audiences","stages"]""");
     }
 
-    [Theory]
-    [InlineData(""" ,"changedFields":[] """, "The draft is the same as the policy in force.")]
-    [InlineData("", "This server does not compare timeouts")]
-    public async Task Draft_is_called_unchanged_only_if_the_server_says_so(string member, string expected) =>
-        (await ReplayAsync($$"""{"examined":3,"items":[]{{member}}}""")).ShouldContain(expected);
+    [Fact]
+    public async Task Draft_is_called_unchanged_if_the_server_says_so() =>
+        (await ReplayAsync("""{"examined":3,"items":[],"changedFields":[],"notSimulated":[]}"""))
+            .ShouldContain("The draft is the same as the policy in force.");
 
     [Theory]
     [InlineData("requesters")]
@@ -47,7 +46,8 @@ public sealed class ReplayReportTests : IDisposable
         string[] changes = ["rejects-on-timeout", "changes-terms", "approves-on-timeout"];
         var items = changes.Select(change => $$"""{"id":"{{FakeService.Id}}","title":"Deploy","change":"{{change}}"}""");
 
-        var text = await ReplayAsync($$"""{"examined":3,"items":[{{string.Join(',', items)}}],"changedFields":["timeoutAction"]}""");
+        var text = await ReplayAsync(
+            $$"""{"examined":3,"items":[{{string.Join(',', items)}}],"changedFields":["timeoutAction"],"notSimulated":[]}""");
 
         text.ShouldStartWith("Warning: these timed out and were rejected");
         text.ShouldContain("3 of 3 requests would be treated differently");

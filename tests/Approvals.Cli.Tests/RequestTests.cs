@@ -247,9 +247,11 @@ public sealed class RequestTests : IDisposable
         service.Before = call => call == Decision ? interrupt.CancelAsync() : Task.CompletedTask;
         string[] command = ["request", "--title", "Deploy", "--wait", "--cancel-on-exit", "--idempotency-key", "build-4711"];
         await Run.Async(service, "", interrupt.Token, command);
-        var reason = JsonNode.Parse(service.Calls[^1].Body)!["reason"]!.GetValue<string>();
+        service.Calls[^1].Line.ShouldBe(Cancel);
 
-        service = new FakeService().On(Create, FakeService.Approval("cancelled", "cancel").Replace("Tests are red.", reason, StringComparison.Ordinal)).On(Create, FakeService.Approval("approved"));
+        var withdrawn = JsonNode.Parse(FakeService.Approval("cancelled", "cancel"))!;
+        withdrawn["decision"]!["reasonCode"] = "withdrawn";
+        service = new FakeService().On(Create, withdrawn.ToJsonString()).On(Create, FakeService.Approval("approved"));
         (await Run.Async(service, command)).Exit.ShouldBe(0);
         service.Calls.Where(call => call.Line == Create).Select(call => call.IdempotencyKey).ShouldBe(["build-4711", "build-4711+"]);
         (await Run.Async(new FakeService().On(Create, FakeService.Approval("cancelled", "cancel")), command)).Exit.ShouldBe(12, "a person withdrew it");

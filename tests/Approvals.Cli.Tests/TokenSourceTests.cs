@@ -31,8 +31,9 @@ public sealed class TokenSourceTests : IDisposable
         (await SentAsync(line)).ShouldBe("Bearer saved");
 
         environment["APPROVALS_OIDC_AUDIENCE"] = "https://approvals.example.com";
+        service.Calls.Clear();
         var run = await Run.WithEnvironmentAsync(service, environment, line);
-        (run.Exit, service.Calls.Count).ShouldBe((1, 1));
+        (run.Exit, service.Calls.Count).ShouldBe((1, 0));
         run.Error.ShouldContain("id-token: write");
 
         environment["APPROVALS_TOKEN_FILE"] = folder.Write("token", "file\n");

@@ -19,26 +19,21 @@ public sealed class VoteTests
             .On($"GET {Path}", FakeService.Approval()).On($"POST {Path}/approve", FakeService.Approval("approved"));
         var run = await Run.Async(service, ["approve", FakeService.Id, .. options]);
         run.Exit.ShouldBe(0, run.Error);
-        service.Calls.Select(call => call.Body).ShouldBe(["", body]);
+        service.Calls.Select(call => call.Body).ShouldBe(["", "", body]);
     }
 
-    [Theory]
-    [InlineData(true, "Warning: A later stage needs you.\n")]
-    [InlineData(false, "")]
-    public async Task Warning_about_a_later_stage_is_shown_if_the_server_has_one(bool hasRoute, string expected)
+    [Fact]
+    public async Task Warning_about_a_later_stage_is_shown()
     {
         const string Stage = """{"name":null,"rules":[{"from":["group:ops"],"min":1}]}""";
         const string Members = $"\"votes\":[],\"stages\":[{Stage},{Stage}]";
         var approval = FakeService.Approval().Replace("\"votes\":[]", Members, StringComparison.Ordinal);
         var service = new FakeService().On($"GET {Path}", approval).On($"POST {Path}/approve", approval);
-        if (hasRoute)
-            service.On($"GET {Path}/vote-warning", """{"warning":"A later stage needs you."}""");
-        else
-            service.Refuse($"GET {Path}/vote-warning", System.Net.HttpStatusCode.NotFound, "not-found", "No such route.");
+        service.On($"GET {Path}/vote-warning", """{"warning":"A later stage needs you."}""");
 
         var run = await Run.Async(service, "approve", FakeService.Id);
 
-        run.Error.ShouldBe(expected);
+        run.Error.ShouldBe("Warning: A later stage needs you.\n");
         service.Calls.Select(call => call.Line).ShouldBe([$"GET {Path}", $"GET {Path}/vote-warning", $"POST {Path}/approve"]);
     }
 

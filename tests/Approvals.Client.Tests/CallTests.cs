@@ -171,7 +171,7 @@ public sealed class CallTests : IAsyncLifetime
         read.ValidUntil.ShouldBe(new DateTimeOffset(2026, 1, 31, 10, 0, 0, TimeSpan.Zero));
         read.Redeemed.ShouldBe(["vault"]);
         (read.Highlights.Single().Path, read.Highlights.Single().Kind, read.Link).ShouldBe(("/a", "text", "https://ci.example.com/1"));
-        JsonSerializer.Deserialize(Some.Pending().ToJsonString(), ClientJson.Default.Approval)!.Redeemed.ShouldBeEmpty("earlier services have no such field");
+        JsonSerializer.Deserialize(Some.Pending().ToJsonString(), ClientJson.Default.Approval)!.Redeemed.ShouldBeEmpty();
     }
 
     private static string Written(CreateApproval request) => JsonSerializer.Serialize(request, ClientJson.Default.CreateApproval);

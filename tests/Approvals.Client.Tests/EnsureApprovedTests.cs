@@ -18,16 +18,13 @@ public sealed class EnsureApprovedTests(ServiceProcess service)
     [InlineData(EffectiveStatus.Cancelled, ErrorCodes.NotApproved)]
     [InlineData(EffectiveStatus.Expired, ErrorCodes.Expired)]
     [InlineData(EffectiveStatus.Revoked, ErrorCodes.Revoked)]
-    public async Task Every_status_but_approved_is_refused_by_current_and_older_servers(EffectiveStatus status, string code)
+    public async Task Every_status_but_approved_is_refused(EffectiveStatus status, string code)
     {
         var id = await RequestAsync(status);
-        foreach (var client in new[] { requester, ClientOfOlderServer(new OlderServerHandler()) })
-        {
-            var refusal = await Should.ThrowAsync<ApprovalsException>(() => client.EnsureApprovedAsync(id));
-            refusal.Code.ShouldBe(code);
-            refusal.OutcomeUnknown.ShouldBeFalse();
-            refusal.Problem!.Approval!.EffectiveStatus.ShouldBe(status);
-        }
+        var refusal = await Should.ThrowAsync<ApprovalsException>(() => requester.EnsureApprovedAsync(id));
+        refusal.Code.ShouldBe(code);
+        refusal.OutcomeUnknown.ShouldBeFalse();
+        refusal.Problem!.Approval!.EffectiveStatus.ShouldBe(status);
     }
 
     [Fact]
@@ -38,15 +35,6 @@ public sealed class EnsureApprovedTests(ServiceProcess service)
         await ann.RevokeAsync(id, "Wrong build.");
         var refusal = await Should.ThrowAsync<ApprovalsException>(() => requester.EnsureApprovedAsync(id));
         refusal.Message.ShouldBe("The approval was revoked by user:ann: Wrong build.");
-    }
-
-    [Fact]
-    public async Task Older_server_is_asked_through_its_gate()
-    {
-        var id = await RequestAsync(EffectiveStatus.Approved);
-        var older = new OlderServerHandler();
-        (await ClientOfOlderServer(older).EnsureApprovedAsync(id)).EffectiveStatus.ShouldBe(EffectiveStatus.Approved);
-        older.Paths.ShouldBe([$"/api/approvals/{id}", $"/api/approvals/{id}/gate"]);
     }
 
     [Fact]
@@ -78,9 +66,6 @@ public sealed class EnsureApprovedTests(ServiceProcess service)
         early.Approves(revoked, JsonElement.Parse("{}")).ShouldBeFalse();
         (early with { Revoked = null }).Approves(revoked, JsonElement.Parse("{}")).ShouldBeTrue();
     }
-
-    private ApprovalsClient ClientOfOlderServer(OlderServerHandler handler) =>
-        new(new HttpClient(handler) { BaseAddress = service.Address }, new() { ApiKey = ServiceProcess.TokenOf("ci", "requester") });
 
     private async Task<Guid> RequestAsync(EffectiveStatus status)
     {

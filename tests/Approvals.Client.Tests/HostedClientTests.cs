@@ -39,10 +39,6 @@ public sealed class HostedClientTests : IAsyncLifetime
             .ShouldBe(typeof(ApprovalsClient).GetInterfaceMap(typeof(IApprovalsClient)).TargetMethods, ignoreOrder: true);
 
     [Fact]
-    public void Interface_has_no_more_members_without_a_body_than_in_its_first_release() =>
-        typeof(IApprovalsClient).GetMethods().Count(method => method.IsAbstract).ShouldBe(31, "Give the new member a default body.");
-
-    [Fact]
     public async Task Mock_replaces_the_registered_client()
     {
         var mock = Substitute.For<IApprovalsClient>();

@@ -91,17 +91,6 @@ public sealed class StartFaultTests : IAsyncLifetime
         (await Should.ThrowAsync<ApprovalsException>(() => client.StartAsync(id))).Code.ShouldBe(ErrorCodes.NotApproved);
     }
 
-    [Fact]
-    public async Task Older_node_gets_the_same_key_and_is_not_remembered()
-    {
-        var id = await ApprovedAsync();
-        PlanForStart(1, Misbehaviour.Answer(404));
-        await client.StartAsync(id, "run");
-        await client.StartAsync(id, "run");
-        Routes.ShouldBe(["read", "start", "read", "collect", "read", "read", "start"]);
-        service.Requests.Where(request => request.Method == "POST").ShouldAllBe(request => request.Key == "run");
-    }
-
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
@@ -116,15 +105,6 @@ public sealed class StartFaultTests : IAsyncLifetime
 
         ((await Record.ExceptionAsync(() => run))?.GetType()).ShouldBe(fails ? typeof(IOException) : null);
         lines.Last().ShouldContain("could not be reported");
-    }
-
-    [Fact]
-    public async Task Start_without_a_claim_only_checks_on_a_server_without_starts()
-    {
-        var id = await ApprovedAsync();
-        Plan(1, Misbehaviour.Answer(404));
-        await client.Starts.TryStartWithoutClaimAsync(id, reportsResult: false, default);
-        Routes.ShouldBe(["start", "read"]);
     }
 
     private async Task<Guid> ApprovedAsync()

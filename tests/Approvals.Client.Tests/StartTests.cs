@@ -70,7 +70,7 @@ public sealed class StartTests(ServiceProcess service) : PolicyTests(service)
         var client = Requester();
         var withdrawn = await client.WithdrawAsync((await client.CreateAsync(Request)).Id, "Any words.", default);
         var cancelled = await client.CancelAsync((await client.CreateAsync(Request)).Id, "Any words.");
-        var revoked = await client.WithdrawApprovedAsync(await ApprovedAsync(), "Any words.", default);
+        var revoked = await client.RevokeAsync(await ApprovedAsync(), WithdrawalReasons.CommandEnded);
         (withdrawn.IsWithdrawn, cancelled.IsWithdrawn, revoked.IsWithdrawn).ShouldBe((true, false, true));
     }
 

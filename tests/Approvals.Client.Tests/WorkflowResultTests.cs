@@ -132,9 +132,9 @@ public sealed class WorkflowResultTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData(404, false)]
-    [InlineData(503, true)]
-    public async Task Failed_report_does_not_fail_the_workflow_and_is_repeated_by_a_resumed_run(int status, bool isMentioned)
+    [InlineData(404)]
+    [InlineData(503)]
+    public async Task Failed_report_does_not_fail_the_workflow_and_is_repeated_by_a_resumed_run(int status)
     {
         jobs["deploy"] = () =>
         {
@@ -146,7 +146,7 @@ public sealed class WorkflowResultTests : IAsyncLifetime
         var running = RunAsync(workflow);
         var id = await DecideAsync();
         (await running).Succeeded.ShouldBeTrue();
-        progress.Any(line => line.Message?.Contains("could not be reported", StringComparison.Ordinal) == true).ShouldBe(isMentioned);
+        progress.Any(line => line.Message?.Contains("could not be reported", StringComparison.Ordinal) == true).ShouldBeTrue();
 
         service.PlannedMisbehaviours.Clear();
         service.Requests.Clear();

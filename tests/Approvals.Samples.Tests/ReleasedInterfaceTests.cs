@@ -6,19 +6,17 @@ using Approvals.Testing;
 
 namespace Approvals.Samples.Tests;
 
-/// <summary>A hand-written fake that implements <see cref="IApprovalsClient"/> as it was in 0.6.0, its first release.</summary>
+/// <summary>A fake that implements only the abstract members of the previous release's <see cref="IApprovalsClient"/>.</summary>
 [Collection(LiveServiceCollection.Name)]
 [Trait("Tier", "System")]
 public sealed class ReleasedInterfaceTests(LiveService service)
 {
-    /// <summary>Uses reflection, because 0.6.0 has no <c>RunAsync</c> to compile against.</summary>
     private const string Program = """
         using Approvals.Client;
         using Approvals.Client.Contracts;
 
-        var run = typeof(IApprovalsClient).GetMethods().Single(method => method is { Name: "RunAsync", IsGenericMethod: false });
-        Func<Approval, CancellationToken, Task> action = (_, _) => Console.Out.WriteLineAsync("Action");
-        await (Task)run.Invoke(new Fake(), [new CreateApproval { Title = "Deploy" }, action, null, CancellationToken.None])!;
+        IApprovalsClient client = new Fake();
+        await client.RunAsync(new CreateApproval { Title = "Deploy" }, (_, _) => Console.Out.WriteLineAsync("Action"));
         """;
 
     private const string Approved = """
@@ -33,7 +31,7 @@ public sealed class ReleasedInterfaceTests(LiveService service)
     [InlineData(false)]
     public async Task Fake_compiles_loads_and_gains_RunAsync(bool isRecompiled)
     {
-        var released = Path.Combine(Path.GetDirectoryName(ReleasedServer.Of("0.6.0"))!, "Approvals.Client.dll");
+        var released = Path.Combine(Path.GetDirectoryName(ReleasedServer.Previous)!, "Approvals.Client.dll");
         var library = isRecompiled ? typeof(IApprovalsClient).Assembly.Location : released;
         using var program = await DotNetProgram.CompileAsync(service, [Program, FakeOf(released)], [library]);
 
@@ -52,7 +50,7 @@ public sealed class ReleasedInterfaceTests(LiveService service)
 
             class Fake : Approvals.Client.IApprovalsClient
             {
-                {{string.Join('\n', contract.GetMethods().Select(SourceOf))}}
+                {{string.Join('\n', contract.GetMethods().Where(method => method.IsAbstract).Select(SourceOf))}}
             }
             """;
     }

@@ -28,7 +28,7 @@ internal sealed class GatedHookCall(HookCall call, JsonObject body, TimeSpan wai
     public WaitStrategy WaitStrategy => new WaitStrategy.UntilDeadline(startedAt, wait + GracePeriod, WithdrawalReasons.HookDeadline);
 
     /// <summary>Whether the request ended only because a hook stopped waiting for it.</summary>
-    public static bool IsUnanswered(Approval decided) => IsTimedOut(decided) || decided.DecisionCode == ReasonCodes.Withdrawn;
+    public static bool IsUnanswered(Approval decided) => IsTimedOut(decided) || decided.Decision?.ReasonCode == ReasonCodes.Withdrawn;
 
     public RequestDraft NextDraft(CancellationToken cancellationToken)
     {

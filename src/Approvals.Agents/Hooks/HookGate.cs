@@ -117,7 +117,7 @@ public sealed class HookGate(string agent, HookFormat format, IApprovalApi api, 
     }
 
     /// <summary>Such a call is denied with the server's reason, because the agent's own prompt would bypass the freeze.</summary>
-    private static bool EndedInFreeze(Approval unanswered) => unanswered.DecisionCode == ReasonCodes.Frozen;
+    private static bool EndedInFreeze(Approval unanswered) => unanswered.Decision?.ReasonCode == ReasonCodes.Frozen;
 
     private void Announce(Approval pending, Action<string>? report)
     {

@@ -68,7 +68,7 @@ public sealed record ApprovalState
         {
             Id = approval.Id,
             Status = ApprovalJson.NameOf(isPending ? ApprovalStatus.Pending : approval.Status),
-            EffectiveStatus = ApprovalJson.NameOf(approval.EffectiveStatus ?? ApprovalCheck.RecordedStatusOf(approval)),
+            EffectiveStatus = ApprovalJson.NameOf(approval.EffectiveStatus!.Value),
             Title = approval.Title,
             ContextHash = approval.ContextHash ?? "",
             Url = url,

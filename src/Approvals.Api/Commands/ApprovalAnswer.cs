@@ -23,18 +23,8 @@ public sealed class ApprovalAnswer(Approval approval, int status = StatusCodes.S
         // Answers with these status codes have no body (RFC 9110). The caller of a gate may choose such a code.
         return status is StatusCodes.Status204NoContent or StatusCodes.Status205ResetContent or StatusCodes.Status304NotModified
             ? Task.CompletedTask
-            : JsonAnswer.WriteAsync(httpContext, JsonAnswer.ContentType, ViewFor(httpContext));
+            : JsonAnswer.WriteAsync(httpContext, JsonAnswer.ContentType, httpContext.StartCheck().ViewOf(approval));
     }
-
-    /// <summary>CLIs up to 0.4.0 exit with 0 for the status approved, so a frozen approval must be pending for them (ADR 0015).</summary>
-    private ApprovalView ViewFor(HttpContext context)
-    {
-        var view = context.StartCheck().ViewOf(approval);
-        var isFrozen = view is { Status: ApprovalStatus.Approved, EffectiveStatus: EffectiveStatus.Pending };
-        return isFrozen && IsOlderClient(context.Request) ? view with { Status = ApprovalStatus.Pending, Decision = null } : view;
-    }
-
-    private static bool IsOlderClient(HttpRequest request) => request.Headers is { UserAgent.Count: 0, Accept: ["application/json"] };
 
     static void IEndpointMetadataProvider.PopulateMetadata(MethodInfo method, EndpointBuilder builder) => JsonAnswer.Describe<ApprovalView>(builder);
 }

@@ -4,7 +4,6 @@ using Approvals.Domain.NamedPolicies;
 namespace Approvals.Api.NamedPolicies;
 
 /// <summary>Adds <c>warnings</c> to the policies in a response.</summary>
-/// <remarks>The CLI of version 0.2.0 and earlier compares the list with a dry run, so both must have the same warnings.</remarks>
 public sealed class PolicyResponses(PolicyWarningService warnings)
 {
     public async Task<PolicyDocument> WithWarningsAsync(NamedPolicy policy, CancellationToken cancellationToken) =>

@@ -1,8 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using System.Net;
 using Approvals.Cli.Service;
-using Approvals.Client;
 
 namespace Approvals.Cli.Arguments;
 
@@ -27,17 +25,8 @@ internal static class ApprovalId
     public static Task<Guid> ResolveAsync(string? text, Func<ServiceApi> api, CancellationToken cancellationToken) =>
         ShortId.ResolveAsync(text!, () => FindAsync(text!, api(), cancellationToken), "request", "approvals list");
 
-    private static async Task<IEnumerable<Guid>> FindAsync(string end, ServiceApi api, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return (await api.GetAsync($"api/approvals/ids?endsWith={end}", AnswerJson.Default.IdList, cancellationToken)).Items;
-        }
-        catch (ApprovalsException older) when (older.Status == HttpStatusCode.NotFound)
-        {
-            throw new InvalidOperationException("Short IDs need server version 0.4.0 or later. Use the full ID.", older);
-        }
-    }
+    private static async Task<IEnumerable<Guid>> FindAsync(string end, ServiceApi api, CancellationToken cancellationToken) =>
+        (await api.GetAsync($"api/approvals/ids?endsWith={end}", AnswerJson.Default.IdList, cancellationToken)).Items;
 
     private static string Parse(ArgumentResult result)
     {

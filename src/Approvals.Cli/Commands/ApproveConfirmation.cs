@@ -1,7 +1,5 @@
-using System.Net;
 using Approvals.Cli.Output;
 using Approvals.Cli.Service;
-using Approvals.Client;
 using Approvals.Client.Contracts;
 using Approvals.Common.Text;
 using Spectre.Console;
@@ -39,20 +37,9 @@ internal static class ApproveConfirmation
     private static async Task<List<string>> ReadWarningsAsync(
         Terminal terminal, ServiceApi api, Approval approval, CancellationToken cancellationToken)
     {
-        if (approval.Stage + 1 >= approval.Stages.Count && approval.Workload is null && !approval.IsCollectionKnown)
-            return [];
-        try
-        {
-            var path = $"api/approvals/{approval.Id}/vote-warning";
-            var answer = await api.GetAsync(path, AnswerJson.Default.VoteWarning, cancellationToken);
-            if (answer.Note is { } note)
-                terminal.Tell(HiddenCharacters.MarkLine(note));
-            return [.. answer.Notices ?? [], .. (answer.ClaimWarnings ?? []).Append(answer.Warning).OfType<string>()];
-        }
-        catch (ApprovalsException refused) when (refused.Status == HttpStatusCode.NotFound)
-        {
-            // Servers before version 0.3.0 do not have the route.
-            return [];
-        }
+        var answer = await api.GetAsync($"api/approvals/{approval.Id}/vote-warning", AnswerJson.Default.VoteWarning, cancellationToken);
+        if (answer.Note is { } note)
+            terminal.Tell(HiddenCharacters.MarkLine(note));
+        return [.. answer.Notices ?? [], .. (answer.ClaimWarnings ?? []).Append(answer.Warning).OfType<string>()];
     }
 }

@@ -1,9 +1,7 @@
 using System.CommandLine;
-using System.Net;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
 using Approvals.Cli.Service;
-using Approvals.Client;
 
 namespace Approvals.Cli.Commands;
 
@@ -115,28 +113,13 @@ internal static class FreezeCommands
         var freezes = await api.GetAsync(Route, AnswerJson.Default.FreezeList, cancellationToken);
         foreach (var freeze in freezes.Items.Where(freeze => freeze.Active))
         {
-            var older = await FindOlderAsync(api, $"{Route}/{freeze.Id:D}/releases", id, cancellationToken);
+            var path = $"{Route}/{freeze.Id:D}/releases?olderThan={id:D}";
+            var older = (await api.GetAsync(path, AnswerJson.Default.FreezeReleases, cancellationToken)).Items;
             if (older.Count == 0)
                 continue;
             session.Terminal.Tell("Warning: These older requests can start after this one when the freeze ends, and may undo it:");
             session.Terminal.Tell(ApprovalView.Releases(older));
             session.Terminal.Tell(LiftConfirmation.HowToStop);
-        }
-    }
-
-    private static async Task<IReadOnlyList<Client.Contracts.Approval>> FindOlderAsync(
-        ServiceApi api, string releases, Guid id, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return (await api.GetAsync($"{releases}?olderThan={id:D}", AnswerJson.Default.FreezeReleases, cancellationToken)).Items;
-        }
-        catch (ApprovalsException unknown) when (unknown.Status == HttpStatusCode.BadRequest)
-        {
-            // Version 0.5.0 has no such parameter, and does not order starts.
-            var hotfix = await api.GetAsync($"api/approvals/{id:D}", AnswerJson.Default.Approval, cancellationToken);
-            var held = await api.GetAsync(releases, AnswerJson.Default.FreezeReleases, cancellationToken);
-            return [.. held.Items.Where(item => item.CreatedAt < hotfix.CreatedAt && item.Policy?.Name == hotfix.Policy?.Name)];
         }
     }
 }

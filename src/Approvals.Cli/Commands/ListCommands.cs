@@ -2,7 +2,6 @@ using System.CommandLine;
 using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
 using Approvals.Cli.Service;
-using Approvals.Client;
 using Approvals.Client.Transport;
 using Spectre.Console.Rendering;
 
@@ -115,24 +114,10 @@ internal sealed class ListFilters
     }
 
     /// <param name="list">Creates the path of the list with the filters that only this list has.</param>
-    public async Task<RequestList> FindAsync(
-        ServiceApi api, ParseResult parsed, Func<Query> list, bool withWarnings, CancellationToken cancellationToken)
-    {
-        const string Unsupported = "This server version cannot filter by policy. Upgrade it, or omit --policy.";
-        try
-        {
-            var found = await RequestList.ReadAsync(
-                api, () => list().Add(Read(parsed)), parsed.GetValue(Limit), parsed.GetValue(Cursor), withWarnings, cancellationToken);
-            // The first release ignores unknown filters.
-            if (parsed.GetValue(policy) is { } name && found.Page.Items.Any(item => item.Policy?.Name != name))
-                throw new InvalidOperationException(Unsupported);
-            return found;
-        }
-        catch (ApprovalsException older) when (RequestList.Refuses(older, "policy"))
-        {
-            throw new InvalidOperationException(Unsupported, older);
-        }
-    }
+    public Task<RequestList> FindAsync(
+        ServiceApi api, ParseResult parsed, Func<Query> list, bool withWarnings, CancellationToken cancellationToken) =>
+        RequestList.ReadAsync(
+            api, () => list().Add(Read(parsed)), parsed.GetValue(Limit), parsed.GetValue(Cursor), withWarnings, cancellationToken);
 
     private IEnumerable<(string Name, string? Value)> Read(ParseResult parsed) =>
     [

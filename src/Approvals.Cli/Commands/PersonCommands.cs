@@ -78,7 +78,7 @@ internal static class PersonCommands
             var body = new InvitationBody(parsed.GetValue(name)!, ListOf(parsed, roles), ListOf(parsed, groups))
             {
                 DisplayName = parsed.GetValue(displayName),
-                Send = parsed.GetValue(send) ? true : null,
+                Send = parsed.GetValue(send),
             };
             var link = await session.ProtectedApi(parsed).PostAsync(
                 "api/invitations", body, AnswerJson.Default.InvitationBody, AnswerJson.Default.InvitationLink, cancellationToken);

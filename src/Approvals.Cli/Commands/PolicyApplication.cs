@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text.Json;
-using Approvals.Cli.Arguments;
 using Approvals.Cli.Errors;
 using Approvals.Cli.Output;
 using Approvals.Cli.Service;
@@ -41,7 +40,7 @@ internal sealed class PolicyApplication(Session session, ParseResult parsed, boo
         if (strictFailure is not null && !isCheck)
             outcomes = outcomes.ConvertAll(Block);
         else if (!batch.IsEmpty)
-            await SendAsync(batch, outcomes, cancellationToken);
+            await batch.SendAsync(isCheck, cancellationToken);
         Print(outcomes);
         if (strictFailure is null)
             return isCheck && !batch.IsEmpty ? ExitCodes.Error : ExitCodes.Ok;
@@ -65,31 +64,13 @@ internal sealed class PolicyApplication(Session session, ParseResult parsed, boo
     private static PolicyOutcome Block(PolicyOutcome outcome) =>
         outcome.Result == PolicyOutcome.Unchanged ? outcome : outcome with { Result = PolicyOutcome.Blocked, Differences = [] };
 
-    /// <returns>Null if the server does not report warnings.</returns>
-    public static IReadOnlyList<PolicyWarning>? WarningsOf(JsonElement policy) =>
-        policy.TryGetProperty("warnings", out var warnings) ? warnings.Deserialize(AnswerJson.Default.IReadOnlyListPolicyWarning) : null;
-
-    private async Task SendAsync(PolicyBatch batch, List<PolicyOutcome> outcomes, CancellationToken cancellationToken)
-    {
-        try
-        {
-            await batch.SendAsync(isCheck, cancellationToken);
-        }
-        catch (Exception failure) when (failure is ApprovalsException or NotAppliedException)
-        {
-            // An older server keeps the changes that it accepted before the failure.
-            Print(outcomes.FindAll(outcome => batch.SentSingly.Contains(outcome.Name)));
-            throw;
-        }
-    }
+    public static IReadOnlyList<PolicyWarning> WarningsOf(JsonElement policy) =>
+        policy.GetProperty("warnings").Deserialize(AnswerJson.Default.IReadOnlyListPolicyWarning)!;
 
     /// <returns>Why <c>--strict</c> fails; null if it passes.</returns>
     private string? StrictFailure(IReadOnlyList<JsonElement> policies)
     {
-        var reported = policies.Select(WarningsOf).ToList();
-        if (reported.Contains(null))
-            return "The server did not report warnings. --strict requires version 0.3.0 or later on every node.";
-        var count = reported.SelectMany(warnings => warnings!)
+        var count = policies.SelectMany(WarningsOf)
             .Count(warning => warning.FailsStrictMode && !AllowedWarnings.Contains(warning.Code, StringComparer.Ordinal));
         return count == 0 ? null : $"--strict failed because of {count} {(count == 1 ? "warning" : "warnings")}.";
     }

@@ -1,10 +1,7 @@
-using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Approvals.Cli.Arguments;
 using Approvals.Cli.Output;
 using Approvals.Cli.Service;
-using Approvals.Client;
 using Approvals.Client.Transport;
 
 namespace Approvals.Cli.Commands;
@@ -14,32 +11,21 @@ internal sealed class PolicyBatch(Session session, ServiceApi api, IReadOnlyList
 {
     public bool IsEmpty => files.Count + deletions.Count == 0;
 
-    /// <summary>The policies that a server without batches has changed so far.</summary>
-    public HashSet<string> SentSingly { get; } = new(StringComparer.Ordinal);
-
     /// <summary>True if the requesters of an existing policy change.</summary>
     public bool MayUnbind { get; init; }
 
     public async Task SendAsync(bool isDryRun, CancellationToken cancellationToken)
     {
-        try
-        {
-            if (MayUnbind)
-                WarnAboutUnbound(await api.PutAsync(PolicyCommands.Policies + "?dryRun=true", Body(), cancellationToken));
-            if (!isDryRun && files.Count + deletions.Count > 1)
-            {
-                await api.PutAsync(PolicyCommands.Policies, Body(), cancellationToken);
-                return;
-            }
-        }
-        catch (ApprovalsException unknown) when (unknown.Status is HttpStatusCode.NotFound or HttpStatusCode.MethodNotAllowed)
-        {
-            if (!isDryRun && files.Count + deletions.Count > 1)
-                session.Terminal.Tell("The server is older than version 0.4.0, so the policies are changed one at a time.");
-        }
-
-        if (!isDryRun)
-            await SendSinglyAsync(cancellationToken);
+        if (MayUnbind)
+            WarnAboutUnbound(await api.PutAsync(PolicyCommands.Policies + "?dryRun=true", Body(), cancellationToken));
+        if (isDryRun)
+            return;
+        if (files.Count + deletions.Count > 1)
+            await api.PutAsync(PolicyCommands.Policies, Body(), cancellationToken);
+        else if (files.Count == 1)
+            await SaveAsync(files[0], cancellationToken);
+        else
+            await api.DeleteAsync(PolicyCommands.PathOf(deletions[0]), cancellationToken);
     }
 
     private JsonElement Body()
@@ -65,33 +51,10 @@ internal sealed class PolicyBatch(Session session, ServiceApi api, IReadOnlyList
             session.Terminal.Tell(Format.Cell($"Warning: After this change, no policy binds {requester}. It chooses its own approvers."));
     }
 
-    private async Task SendSinglyAsync(CancellationToken cancellationToken)
-    {
-        foreach (var file in files)
-        {
-            await SaveAsync(file, cancellationToken);
-            SentSingly.Add(file.Name);
-        }
-
-        foreach (var name in deletions)
-        {
-            await api.DeleteAsync(PolicyCommands.PathOf(name), cancellationToken);
-            SentSingly.Add(name);
-        }
-    }
-
     private async Task SaveAsync(PolicyFile file, CancellationToken cancellationToken)
     {
-        var path = PolicyCommands.PathOf(file.Name);
-        try
-        {
-            await api.PutAsync(new Query(path).Add("source", SourceOf(file)).ToString(), file.Document, cancellationToken);
-        }
-        catch (ApprovalsException refused) when (refused.Problem?.Errors?.ContainsKey("source") == true)
-        {
-            // Servers before version 0.2.0 refuse the parameter.
-            await api.PutAsync(path, file.Document, cancellationToken);
-        }
+        var path = new Query(PolicyCommands.PathOf(file.Name)).Add("source", SourceOf(file));
+        await api.PutAsync(path.ToString(), file.Document, cancellationToken);
     }
 
     /// <summary>The file, preceded by its repository if the CI system names one; null for standard input.</summary>

@@ -61,9 +61,10 @@ internal static class PolicyCommands
 
     private static void WarnOfShortages(Terminal terminal, IEnumerable<JsonElement> policies)
     {
-        foreach (var policy in policies)
+        // Only operators get the warnings of stored policies.
+        foreach (var policy in policies.Where(policy => policy.TryGetProperty("warnings", out _)))
         {
-            foreach (var warning in (PolicyApplication.WarningsOf(policy) ?? []).Where(warning => !warning.FailsStrictMode))
+            foreach (var warning in PolicyApplication.WarningsOf(policy).Where(warning => !warning.FailsStrictMode))
                 terminal.Tell(HiddenCharacters.MarkLine($"Warning: {NameOf(policy)}: {warning.Message}"));
         }
     }

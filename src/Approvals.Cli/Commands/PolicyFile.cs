@@ -40,7 +40,7 @@ internal sealed record PolicyFile(string Path, string Name, JsonElement Document
         return [.. policies.Values];
     }
 
-    /// <summary>Version 0.4.0 accepted a <c>requesters</c> key without a value, so it is an error only where it has an effect.</summary>
+    /// <summary>A <c>requesters</c> key without a value is an error only where it has an effect.</summary>
     /// <param name="removesRequesters">True if the file replaces a stored policy that lists requesters.</param>
     /// <exception cref="UsageException">The key would remove stored requesters.</exception>
     public void CheckBlankRequesters(bool removesRequesters, Terminal terminal)

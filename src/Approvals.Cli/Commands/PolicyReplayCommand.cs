@@ -87,7 +87,7 @@ internal static class PolicyReplayCommand
         return new ReplayReport(file.Name, examined, skipped, counts, items)
         {
             ChangedFields = page.ChangedFields,
-            NotSimulated = page.NotSimulated ?? [],
+            NotSimulated = page.NotSimulated,
         };
     }
 
@@ -108,7 +108,6 @@ internal static class PolicyReplayCommand
             yield return Format.Cell($"Skipped because they are erased or unreadable: {Count(report.Skipped)}.");
         yield return Format.Cell(report.ChangedFields switch
         {
-            null => "This server does not compare timeouts or voting rules. Compare the draft with the policy yourself.",
             [] => "The draft is the same as the policy in force.",
             var fields => $"The draft changes: {string.Join(", ", fields)}.",
         });
@@ -123,7 +122,7 @@ internal static class PolicyReplayCommand
             return $"Policy {report.Policy} has no requests in this period. Check the policy name and --since.";
         if (report.NotSimulated.Any(field => field is "requesters" or "everyone"))
             return $"Policy {report.Policy}: the draft changes who can request. A replay cannot tell how many requests it would refuse.";
-        return affected == 0 && report.ChangedFields is { Count: > 0 }
+        return affected == 0 && report.ChangedFields.Count > 0
             ? $"Policy {report.Policy}: the draft differs, but no effect was found on past requests ({Count(report.Examined)} compared)."
             : $"Policy {report.Policy}: {Count(affected)} of {Count(report.Examined)} requests would be treated differently.";
     }

@@ -59,7 +59,7 @@ internal static class RevokeCommand
         {
             return await api.GetAsync("api/allowances?all=true", ClientJson.Default.AllowanceList, cancellationToken);
         }
-        catch (ApprovalsException refused) when (refused.Status is HttpStatusCode.Forbidden or HttpStatusCode.BadRequest)
+        catch (ApprovalsException refused) when (refused.Status == HttpStatusCode.Forbidden)
         {
             return await api.GetAsync("api/allowances", ClientJson.Default.AllowanceList, cancellationToken);
         }

@@ -20,8 +20,8 @@ internal static class ShowCommand
             var id = await session.RequestIdAsync(parsed, parsed.GetValue(target), cancellationToken);
             if (parsed.GetValue(web))
                 return await OpenAsync(session, parsed, id, cancellationToken);
-            var approval = await session.Client(parsed).GetCurrentAsync(id, cancellationToken);
-            var content = session.IsJson(parsed) ? null : await RequestContent.ReadAsync(session.Api(parsed), approval, cancellationToken);
+            var approval = await session.Client(parsed).GetAsync(id, cancellationToken);
+            var content = session.IsJson(parsed) ? null : await RequestContent.ReadAsync(session.Api(parsed), id, cancellationToken);
             session.Print(parsed, ApprovalView.Details(approval, session.PageOf(approval.Id), content));
             return ExitCodes.Ok;
         });

@@ -2,7 +2,6 @@ using System.CommandLine;
 using System.Text.Json.Nodes;
 using Approvals.Cli.Output;
 using Approvals.Cli.Service;
-using Approvals.Client;
 using Approvals.Client.Transport;
 using Spectre.Console;
 using Spectre.Console.Rendering;
@@ -35,10 +34,10 @@ internal sealed class StatusCommand(ServiceApi api, bool isJson)
 
     private async Task<int> RunAsync(Session session, ParseResult parsed, CancellationToken cancellationToken)
     {
-        var waiting = await ReadAsync(RequestList.PendingPath, "mine", "true", cancellationToken);
+        var waiting = await ReadAsync(RequestList.PendingPath, "mine", cancellationToken);
         // Pending requests are read first, so that a request that is decided between the two reads is not missed.
-        var pending = await ReadOwnAsync(RequestList.PendingPath, cancellationToken);
-        var decided = await ReadOwnAsync(RequestList.HistoryPath, cancellationToken);
+        var pending = await ReadAsync(RequestList.PendingPath, "own", cancellationToken);
+        var decided = await ReadAsync(RequestList.HistoryPath, "own", cancellationToken);
         List<IRenderable> rows =
         [
             .. Section("Waiting for your vote", waiting, ApprovalView.Pending(waiting), "list --mine"), new Text(" "),
@@ -52,26 +51,12 @@ internal sealed class StatusCommand(ServiceApi api, bool isJson)
         return ExitCodes.Ok;
     }
 
-    private async Task<RequestList> ReadOwnAsync(string path, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await ReadAsync(path, "own", "true", cancellationToken);
-        }
-        catch (ApprovalsException older) when (RequestList.Refuses(older, "own"))
-        {
-            notes.Add("Runs that you started can be missing, because the server is older than version 0.5.0.");
-            var caller = await api.GetAsync("api/me", AnswerJson.Default.CallerIdentity, cancellationToken);
-            return await ReadAsync(path, "requester", caller.Principal, cancellationToken);
-        }
-    }
-
-    private async Task<RequestList> ReadAsync(string path, string filter, string value, CancellationToken cancellationToken)
+    private async Task<RequestList> ReadAsync(string path, string filter, CancellationToken cancellationToken)
     {
         var isPending = path == RequestList.PendingPath;
         var limit = isPending ? MostPending : MostDecided;
         var list = await RequestList.ReadAsync(
-            api, () => new Query(path).Add(filter, value), limit, cursor: null, withWarnings: isPending && !isJson, cancellationToken);
+            api, () => new Query(path).Add(filter, "true"), limit, cursor: null, withWarnings: isPending && !isJson, cancellationToken);
         notes.AddRange(ListNotes.Of(list));
         return list;
     }

@@ -71,7 +71,6 @@ internal static class VoteCommands
             var suggestion = await suggest.ReadAsync(parsed, id, client, cancellationToken);
             var body = new RejectBody(reason, comment, inputs, parsed.GetValue(options.Revision))
             {
-                // Servers before 0.7.0 refuse the field, even if it is false.
                 ChangesRequested = parsed.GetValue(changes) || suggestion is not null ? true : null,
                 Suggestion = suggestion,
             };
@@ -97,8 +96,7 @@ internal static class VoteCommands
     private static JsonElement? WithShownValues(Approval approval, JsonElement? given)
     {
         var fixable = approval.Inputs.Where(input => input.Type != "string").ToList();
-        // Servers before 0.4.0 fix no values.
-        if (fixable.Count == 0 || !approval.IsCollectionKnown || approval.Status != ApprovalStatus.Pending)
+        if (fixable.Count == 0 || approval.Status != ApprovalStatus.Pending)
             return given;
         var shown = approval.FixedInputs is { } values ? JsonObject.Create(values)! : [];
         var inputs = given is { } typed ? JsonObject.Create(typed)! : [];

@@ -15,18 +15,12 @@ internal sealed class DeviceSignIn(HttpClient http, Terminal terminal, TimeProvi
     /// <summary>True once the user has been shown a code.</summary>
     public bool HasStarted { get; private set; }
 
-    /// <returns>The token; null if the server is older than version 0.4.0.</returns>
+    /// <returns>The token.</returns>
     /// <exception cref="InvalidOperationException">The sign-in has failed.</exception>
-    public async Task<string?> RunAsync(IEnumerable<string> permissions, CancellationToken cancellationToken)
+    public async Task<string> RunAsync(IEnumerable<string> permissions, CancellationToken cancellationToken)
     {
         var scope = string.Join(' ', permissions);
         var (status, start) = await PostAsync("code", [("scope", scope), ("host", Dns.GetHostName())], cancellationToken);
-        if (status is HttpStatusCode.NotFound or HttpStatusCode.MethodNotAllowed or HttpStatusCode.Unauthorized)
-        {
-            terminal.Tell("This server does not offer a personal sign-in, which needs version 0.4.0.");
-            return null;
-        }
-
         if (TextOf(start, "device_code") is not { } code)
             throw Failure(status, start);
         HasStarted = true;

@@ -13,8 +13,7 @@ internal sealed class LoginPrompt(Session session, Uri address)
     public async Task<string> SignInAsync(string[] permissions, CancellationToken cancellationToken)
     {
         using var http = new HttpClient(session.NewHandler()) { BaseAddress = address };
-        return await new DeviceSignIn(http, session.Terminal, session.Time).RunAsync(permissions, cancellationToken)
-            ?? await AskForKeyAsync(cancellationToken);
+        return await new DeviceSignIn(http, session.Terminal, session.Time).RunAsync(permissions, cancellationToken);
     }
 
     /// <summary>A pipe that stays silent cannot be distinguished from a slow password manager, so the first token to arrive wins.</summary>
@@ -49,8 +48,7 @@ internal sealed class LoginPrompt(Session session, Uri address)
         var device = new DeviceSignIn(http, session.Terminal, session.Time);
         try
         {
-            if (await device.RunAsync([], cancellationToken) is { } token)
-                return token;
+            return await device.RunAsync([], cancellationToken);
         }
         catch (InvalidOperationException failure) when (!device.HasStarted)
         {

@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 namespace Approvals.Cli.Login;
 
 /// <summary>What <c>approvals login</c> stores in a file that only the user can read.</summary>
-/// <param name="Key">The API key or JWT. Its members are at the top of the file, where versions before 0.4.0 read them.</param>
+/// <param name="Key">The API key or JWT. Its members are at the top of the file.</param>
 /// <param name="Personal">The token of the person's own sign-in.</param>
 internal sealed record SavedLogin(ServerToken? Key, ServerToken? Personal)
 {

@@ -40,7 +40,7 @@ internal sealed class ClientApi(ApprovalsClient client, Uri address) : IToolGate
     }
 
     public Task<Approval> GetAsync(Guid id, CancellationToken cancellationToken) =>
-        client.GetCurrentAsync(id, cancellationToken);
+        client.GetAsync(id, cancellationToken);
 
     public Task<Approval> WaitAsync(Guid id, TimeSpan limit, CancellationToken cancellationToken) =>
         WaitAsync(id, limit, end => client.WaitForDecisionAsync(id, end.Token), cancellationToken);

@@ -29,7 +29,7 @@ internal sealed class GatedProxyCall(Question question, RequestDraft draft, Wait
     public bool Accepts(RequestOutcome outcome) => !IsWithdrawnByProxy(outcome.Decided) && !IsStale(outcome);
 
     /// <summary>Another proxy process can wait for the same request, and withdraws the request when it exits.</summary>
-    private static bool IsWithdrawnByProxy(Approval decided) => decided.DecisionCode == ReasonCodes.Withdrawn;
+    private static bool IsWithdrawnByProxy(Approval decided) => decided.Decision?.ReasonCode == ReasonCodes.Withdrawn;
 
     /// <summary>A decision that no call received by the deadline is stale, except that the process that asked still reports a refusal.</summary>
     private bool IsStale(RequestOutcome outcome) =>

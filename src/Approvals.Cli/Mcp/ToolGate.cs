@@ -122,7 +122,7 @@ internal sealed class ToolGate(IToolGateApi api, ToolGateOptions options, TimePr
         }
         catch (Exception failure) when (failure is ApprovalsException or OperationCanceledException)
         {
-            // A report is optional, and servers before 0.3.0 accept no results, so a failure is ignored.
+            // A report is optional, so a failure is ignored.
         }
     }
 

@@ -74,7 +74,7 @@ internal static class ApprovalView
         ("Policy", Format.Text(PolicyOf(preview.Policy))),
         ("Would ask", Lines(preview.AsksApprovers ? preview.Stages.Select(StageLine) : [])),
         ("Voting", Format.Text(preview.Starters?.Summary)),
-        ("Routing", Lines(RoutingOf(preview))));
+        ("Routing", Lines(RoutingOf(preview.Routing, preview.SkippedStages))));
 
     /// <returns>Null if every rejection rule was checked.</returns>
     public static Text? UncheckedRules(IEnumerable<string> reasons) =>
@@ -85,7 +85,7 @@ internal static class ApprovalView
         ["Id", "Title", "Approved", "Waiting on", "Deadline"],
         approval =>
         [
-            IdOf(approval), TitleOf(approval, list.HasWarning(approval)), Format.Line(ProgressOf(approval)),
+            Format.Id(approval.Id), TitleOf(approval, list.HasWarning(approval)), Format.Line(ProgressOf(approval)),
             Format.Line(WaitingOn(approval)), Format.Line(Format.Distance(approval.Deadline)),
         ]);
 
@@ -94,7 +94,7 @@ internal static class ApprovalView
         ["Id", "Title", "Created", "To stop"],
         approval =>
         [
-            IdOf(approval), TitleOf(approval), Format.Line(Format.Distance(approval.CreatedAt)),
+            Format.Id(approval.Id), TitleOf(approval), Format.Line(Format.Distance(approval.CreatedAt)),
             Format.Line(approval.Status == ApprovalStatus.Pending ? "cancel" : "revoke"),
         ]);
 
@@ -103,7 +103,7 @@ internal static class ApprovalView
         ["Id", "Title", "Outcome", "By", "Decided"],
         approval =>
         [
-            IdOf(approval), TitleOf(approval), Format.Line(StatusOf(approval), StyleOf(approval)),
+            Format.Id(approval.Id), TitleOf(approval), Format.Line(StatusOf(approval), StyleOf(approval)),
             Format.Line(DecisionWords.Decider(approval.Decision)), Format.Line(Format.Distance(approval.Decision?.At)),
         ]);
 
@@ -176,10 +176,10 @@ internal static class ApprovalView
         { CollectedAt: { } at } => $"{Format.Time(at)}, before the revocation",
         { Attempts: > 0, Revoked: null } => "yes, and it can start again",
         { Attempts: > 0 } => "yes, before the revocation",
-        { Status: ApprovalStatus.Approved, IsCollectionKnown: true, Administration: true } =>
+        { Status: ApprovalStatus.Approved, Administration: true } =>
             ExitCodes.Of(approval) == ExitCodes.Ok ? "not yet" : "no, the change has lapsed",
         { RestoredAt: not null, Result: null } => "unknown, because a restore of the database lost recent changes",
-        { Status: ApprovalStatus.Approved, IsCollectionKnown: true, Result: null } => "no start has been reported",
+        { Status: ApprovalStatus.Approved, Result: null } => "no start has been reported",
         _ => null,
     };
 
@@ -212,10 +212,6 @@ internal static class ApprovalView
         { Decision.RequestsChanges: true } => "changes requested",
         _ => EffectiveStatusOf(approval).ToString().ToLowerInvariant(),
     };
-
-    /// <summary>A server before 0.4.0 cannot resolve a short ID.</summary>
-    private static IRenderable IdOf(Approval approval) =>
-        approval.IsCollectionKnown ? Format.Id(approval.Id) : Format.Line($"{approval.Id}");
 
     /// <summary>Who started the run. What a key says of it is only as true as the program that has the key.</summary>
     public static string? StartedBy(string? initiator, string? requester, bool isWorkload = false) =>
@@ -252,10 +248,6 @@ internal static class ApprovalView
         { Progress.WaitingOn: { Count: > 0 } names } => string.Join(", ", names),
         _ => "any approver",
     };
-
-    /// <summary>An older server reports no skipped stages, and says of a decided preview that its stages are required.</summary>
-    private static IEnumerable<string> RoutingOf(RequestPreview preview) =>
-        preview is { Status: not ApprovalStatus.Pending, SkippedStages: null } ? [] : RoutingOf(preview.Routing, preview.SkippedStages);
 
     /// <summary>The explanation of a conditional stage already says if the stage was skipped.</summary>
     private static IEnumerable<string> RoutingOf(IReadOnlyList<StageRouting>? routing, IReadOnlyList<SkippedStage>? skipped) =>
@@ -315,7 +307,7 @@ internal static class ApprovalView
     {
         if (approval.IsFrozen || approval.IsErased)
             return EffectiveStatus.Approved;
-        return approval.EffectiveStatus ?? ApprovalCheck.RecordedStatusOf(approval);
+        return approval.EffectiveStatus!.Value;
     }
 
     private static Style StyleOf(Approval approval) => EffectiveStatusOf(approval) switch

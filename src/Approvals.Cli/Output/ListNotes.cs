@@ -16,7 +16,5 @@ internal static class ListNotes
             yield return $"This server version cannot read request {item.Id}: {HiddenCharacters.Mark(item.Title)} ({item.Status})";
         if (list.Page.Items.Any(list.HasWarning))
             yield return $"A request marked {WarningMark} has warnings. To read them, run 'approvals show ID'.";
-        if (list is { LacksWarnings: true, Page.Items.Count: > 0 })
-            yield return "Warnings are not marked, because the server is older than version 0.5.0.";
     }
 }

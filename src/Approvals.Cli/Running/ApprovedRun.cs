@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using System.Net;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -198,10 +197,6 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, Appro
             await (approval.Concurrency is null
                 ? client.ReportResultAsync(approval.Id, report, limit.Token).WaitAsync(limit.Token)
                 : ReportAsHolderAsync(report, limit));
-        }
-        catch (ApprovalsException older) when (older.Status == HttpStatusCode.NotFound)
-        {
-            // Servers before version 0.3.0 do not accept results.
         }
         catch (Exception fault)
         {

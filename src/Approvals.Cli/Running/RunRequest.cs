@@ -1,16 +1,12 @@
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using Approvals.Cli.Commands;
 using Approvals.Cli.Output;
 using Approvals.Cli.Pins;
-using Approvals.Cli.Pins.Files;
 using Approvals.Cli.Running.Ci;
 using Approvals.Cli.Service;
 using Approvals.Client;
 using Approvals.Client.Ci;
 using Approvals.Client.Contracts;
-using Approvals.Common.Checkouts;
-using Approvals.Common.Json;
 
 namespace Approvals.Cli.Running;
 
@@ -115,8 +111,6 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
                     return await CreateAsync(resumed, next, cancellationToken);
             }
 
-            if (earlier is { EffectiveStatus: not null } && (IsFromEarlierVersion(earlier, request) || NamesFewerFiles(earlier, request)))
-                return await WithdrawAsync(earlier, cancellationToken);
             var page = earlier is null ? null : session.PageOf(earlier.Id);
             conflict = KeyConflict.Describe(earlier, request, page);
             // A waiting job would already have run this command, so anyone's job may. RunStarters retries with the first job's names.
@@ -125,42 +119,4 @@ internal sealed class RunRequest(Session session, ApprovalsClient client, Servic
             throw new InvalidOperationException(conflict, reused);
         }
     }
-
-    /// <summary>A CLI before 0.5.0 pinned no checkout, so its request for the same command must be replaced.</summary>
-    private static bool IsFromEarlierVersion(Approval earlier, CreateApproval request) =>
-        earlier.Context.Member(CheckoutReport.Member).ValueKind == JsonValueKind.Undefined
-        && earlier.Context.Member("command").HasValue()
-        && JsonElement.DeepEquals(earlier.Context.Member("command"), request.Context!.Value.Member("command"));
-
-    /// <summary>Version 0.5.0 pinned fewer files, and 0.6.0 showed fewer SQL files, so their requests must be replaced too.</summary>
-    private static bool NamesFewerFiles(Approval earlier, CreateApproval request)
-    {
-        var now = request.Context!.Value;
-        return earlier.Context.ValueKind == JsonValueKind.Object
-            && JsonNode.DeepEquals(WithoutFiles(earlier.Context), WithoutFiles(now))
-            && FilesIn(now).Any(file => !FilesIn(earlier.Context).Any(before => Covers(before, file)));
-
-        static IEnumerable<JsonElement> FilesIn(JsonElement context) => context.Member(CommandFiles.Member).Items();
-
-        static bool Covers(JsonElement before, JsonElement file) =>
-            before.Member("name").AsString() == file.Member("name").AsString() && (IsCode(before) || !IsCode(file));
-
-        static bool IsCode(JsonElement file) => file.Member("content").HasValue() || file.Member("runs").HasValue();
-
-        static JsonObject WithoutFiles(JsonElement context)
-        {
-            var members = JsonObject.Create(context)!;
-            members.Remove(CommandFiles.Member);
-            return members;
-        }
-    }
-
-    private async Task<Approval> WithdrawAsync(Approval earlier, CancellationToken cancellationToken) => earlier.EffectiveStatus switch
-    {
-        EffectiveStatus.Pending when !earlier.IsFrozen =>
-            await client.WithdrawAsync(earlier.Id, WithdrawalReasons.CommandEnded, cancellationToken),
-        EffectiveStatus.Approved or EffectiveStatus.Pending =>
-            await client.WithdrawApprovedAsync(earlier.Id, WithdrawalReasons.CommandEnded, cancellationToken),
-        _ => earlier,
-    };
 }

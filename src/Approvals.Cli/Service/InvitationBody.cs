@@ -4,6 +4,5 @@ internal sealed record InvitationBody(string Name, IReadOnlyList<string>? Roles,
 {
     public string? DisplayName { get; init; }
 
-    /// <summary>Null instead of false, because version 0.2.0 refuses the field.</summary>
-    public bool? Send { get; init; }
+    public bool Send { get; init; }
 }

@@ -16,6 +16,6 @@ internal sealed record PolicyOutcome(string Name, string Result, IReadOnlyList<P
     /// <summary>The policy differs from its file, but <c>--strict</c> prevented the change.</summary>
     public const string Blocked = "blocked";
 
-    /// <summary>Null for a deleted policy, and if the server does not report warnings.</summary>
+    /// <summary>Null for a deleted policy.</summary>
     public IReadOnlyList<PolicyWarning>? Warnings { get; init; }
 }

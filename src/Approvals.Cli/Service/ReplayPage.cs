@@ -1,8 +1,8 @@
 namespace Approvals.Cli.Service;
 
 /// <summary>One batch of a policy replay.</summary>
-/// <param name="NotSimulated">The changed fields that the replay does not fully simulate; null from a 0.2.0 server.</param>
-/// <param name="ChangedFields">The fields that differ from the policy in force; null from a 0.2.0 server.</param>
+/// <param name="NotSimulated">The changed fields that the replay does not fully simulate.</param>
+/// <param name="ChangedFields">The fields that differ from the policy in force.</param>
 internal sealed record ReplayPage(
-    int Examined, int Skipped, IReadOnlyList<ReplayDifference> Items, string? NextCursor, IReadOnlyList<string>? NotSimulated = null,
-    IReadOnlyList<string>? ChangedFields = null);
+    int Examined, int Skipped, IReadOnlyList<ReplayDifference> Items, string? NextCursor, IReadOnlyList<string> NotSimulated,
+    IReadOnlyList<string> ChangedFields);

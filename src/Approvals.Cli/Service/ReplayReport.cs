@@ -6,8 +6,8 @@ namespace Approvals.Cli.Service;
 internal sealed record ReplayReport(
     string Policy, long Examined, long Skipped, IReadOnlyDictionary<string, long> Changes, IReadOnlyList<ReplayDifference> Items)
 {
-    /// <summary>The fields that differ from the policy in force; null if the server does not report them.</summary>
-    public IReadOnlyList<string>? ChangedFields { get; init; }
+    /// <summary>The fields that differ from the policy in force.</summary>
+    public IReadOnlyList<string> ChangedFields { get; init; } = [];
 
     /// <summary>The changed fields that the replay does not fully simulate.</summary>
     public IReadOnlyList<string> NotSimulated { get; init; } = [];

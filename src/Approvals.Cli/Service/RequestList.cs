@@ -1,7 +1,5 @@
-using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Approvals.Client;
 using Approvals.Client.Contracts;
 using Approvals.Client.Transport;
 
@@ -16,49 +14,31 @@ internal sealed class RequestList(JsonObject json)
     private const int LargestPage = 200;
     private const string Warnings = "warnings";
 
-    public JsonObject Json => json;
+    public JsonObject Json { get; } = json;
 
-    public ApprovalPage Page => field ??= json.Deserialize(AnswerJson.Default.ApprovalPage)!;
-
-    /// <summary>True if warnings were requested from a server older than version 0.5.0.</summary>
-    public bool LacksWarnings { get; private init; }
+    public ApprovalPage Page { get; } = SupportedServer.Require(json.Deserialize(AnswerJson.Default.ApprovalPage)!);
 
     public bool IsEmpty => Page is { Items: [], Unreadable: null or [] };
 
-    public bool HasWarning(Approval approval) => json[Warnings]?[approval.Id.ToString()] is not null;
-
-    /// <summary>True if the server refused a query parameter, as an older version does with one that it does not know.</summary>
-    public static bool Refuses(ApprovalsException failure, string parameter) =>
-        failure is { Status: HttpStatusCode.BadRequest, Problem.Errors: { } errors } && errors.ContainsKey(parameter);
+    public bool HasWarning(Approval approval) => Json[Warnings]?[approval.Id.ToString()] is not null;
 
     /// <param name="query">Creates the path of the list with its filters.</param>
     public static async Task<RequestList> ReadAsync(
         ServiceApi api, Func<Query> query, int limit, string? cursor, bool withWarnings, CancellationToken cancellationToken)
     {
-        try
+        var warnings = withWarnings ? "true" : null;
+        var (missing, next) = (limit, cursor);
+        JsonObject? found = null;
+        do
         {
-            return new RequestList(await JoinPagesAsync(withWarnings ? "true" : null));
+            var path = query().Add("limit", Math.Min(missing, LargestPage)).Add("cursor", next).Add(Warnings, warnings);
+            var page = await api.GetAsync(path.ToString(), AnswerJson.Default.JsonObject, cancellationToken);
+            missing -= page["items"]!.AsArray().Count;
+            next = (string?)page["nextCursor"];
+            found = found is null ? page : Join(found, page);
         }
-        catch (ApprovalsException older) when (Refuses(older, Warnings))
-        {
-            return new RequestList(await JoinPagesAsync(null)) { LacksWarnings = true };
-        }
-
-        async Task<JsonObject> JoinPagesAsync(string? warnings)
-        {
-            var (missing, next) = (limit, cursor);
-            JsonObject? found = null;
-            do
-            {
-                var path = query().Add("limit", Math.Min(missing, LargestPage)).Add("cursor", next).Add(Warnings, warnings);
-                var page = await api.GetAsync(path.ToString(), AnswerJson.Default.JsonObject, cancellationToken);
-                missing -= page["items"]!.AsArray().Count;
-                next = (string?)page["nextCursor"];
-                found = found is null ? page : Join(found, page);
-            }
-            while (next is not null && missing > 0);
-            return found;
-        }
+        while (next is not null && missing > 0);
+        return new RequestList(found);
     }
 
     /// <summary>Extends arrays and objects with those of the next page, and replaces other values.</summary>

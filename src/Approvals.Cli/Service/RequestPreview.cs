@@ -13,6 +13,6 @@ internal sealed record RequestPreview(ApprovalStatus Status, string? Cause, stri
 
     public Starters? Starters { get; init; }
 
-    /// <summary>The reasons of the rejection rules that could not be evaluated; null from a 0.2.0 server.</summary>
+    /// <summary>The reasons of the rejection rules that could not be evaluated.</summary>
     public IReadOnlyList<string>? Unchecked { get; init; }
 }

@@ -25,7 +25,6 @@ internal sealed class RunSource(Func<CreateApproval, Source?> read)
         }
     }
 
-    /// <summary>A server before 0.7.0 reports an unknown field.</summary>
     private static bool MayBeCausedBySource(ApprovalsException refusal)
     {
         if (refusal.Status == HttpStatusCode.RequestEntityTooLarge)

@@ -99,8 +99,7 @@ internal sealed class RunStarters(IReadOnlyList<string> names)
     {
         if (names.Count == 0)
             return request;
-        var initiator = acceptsOthers ? names[0] : names[^1];
-        return With(request, acceptsInitiator ? initiator : null, acceptsOthers ? names : []);
+        return With(request, acceptsInitiator ? names[0] : null, acceptsOthers ? names : []);
     }
 
     /// <summary>An error in a field that the caller has set is the caller's.</summary>

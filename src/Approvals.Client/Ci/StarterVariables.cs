@@ -8,10 +8,7 @@ internal static class StarterVariables
 {
     private const int LongestName = 190;
 
-    /// <summary>
-    /// A variable that identifies a platform, and those that name its starters. The first name is the initiator. A server before 0.5.0
-    /// accepts only one name, and gets the last.
-    /// </summary>
+    /// <summary>A variable that identifies a platform, and those that name its starters. The first name is the initiator.</summary>
     private static readonly (string Marker, string[] Variables)[] Platforms =
     [
         ("GITHUB_ACTIONS", ["GITHUB_ACTOR", "GITHUB_TRIGGERING_ACTOR"]),

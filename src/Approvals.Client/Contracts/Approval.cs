@@ -22,12 +22,12 @@ public sealed record Approval
     public required ApprovalStatus Status { get; init; }
 
     /// <summary>
-    /// The state when the server read the approval; null if the server is older than 0.3.0. Before you act, call
+    /// The state when the server read the approval. Every response has it. Before you act, call
     /// <see cref="ApprovalsClient.EnsureApprovedAsync"/> instead of testing a value that you read earlier.
     /// </summary>
     public EffectiveStatus? EffectiveStatus { get; set; }
 
-    /// <summary>The freeze or start time that delays the request; null if there is none, and before server 0.5.0.</summary>
+    /// <summary>The freeze or start time that delays the request; null if there is none.</summary>
     public Hold? Hold { get; set; }
 
     /// <summary>The freeze that keeps anything from starting under this approval, even after its use; null if there is none.</summary>
@@ -71,13 +71,10 @@ public sealed record Approval
         get
         {
             if (Revoked is null)
-                return DecisionCode == ReasonCodes.Withdrawn;
-            return CollectedAt is null && (Revoked.ReasonCode ?? OlderServers.ReasonCodeOf(Revoked)) == ReasonCodes.Withdrawn;
+                return Decision?.ReasonCode == ReasonCodes.Withdrawn;
+            return CollectedAt is null && Revoked.ReasonCode == ReasonCodes.Withdrawn;
         }
     }
-
-    /// <summary>The decision's reason code, even if an earlier version recorded the decision.</summary>
-    internal string? DecisionCode => Decision is null ? null : Decision.ReasonCode ?? OlderServers.ReasonCodeOf(Decision);
 
     /// <summary>The vote that requested changes; null for any other decision. Its reason is the feedback without the values.</summary>
     internal Vote? ChangeRequest =>
@@ -133,7 +130,7 @@ public sealed record Approval
     /// <summary>The other names of the users who started the run. They cannot vote.</summary>
     public IReadOnlyList<string> AlsoStartedBy { get; set; } = [];
 
-    /// <summary>The excluded voters; null unless a service's request names starters, and before server 0.5.0.</summary>
+    /// <summary>The excluded voters; null unless a service's request names starters.</summary>
     public Starters? Starters { get; set; }
 
     /// <summary>The verified CI job or pod that created the request; null if the requester used another credential.</summary>
@@ -145,7 +142,7 @@ public sealed record Approval
     /// <summary>The concurrency group, in which a newer request replaces an older one; null if there is none.</summary>
     public string? Concurrency { get; set; }
 
-    /// <summary>The commits that ship; null if the requester reported none, and before server 0.7.0.</summary>
+    /// <summary>The commits that ship; null if the requester reported none.</summary>
     public Source? Source { get; set; }
 
     /// <summary>What people see first; empty when neither the requester nor the policy says it.</summary>
@@ -163,12 +160,8 @@ public sealed record Approval
     /// <summary>Null unless the approval was revoked. The status of a revoked approval stays approved, and <see cref="ValidUntil"/> is in the past.</summary>
     public Revocation? Revoked { get; set; }
 
-    /// <summary>When the requester collected the approval to start the action; null if it has not, and before server 0.4.0.</summary>
-    public DateTimeOffset? CollectedAt
-    {
-        get;
-        set => (field, IsCollectionKnown) = (value, true);
-    }
+    /// <summary>When the requester collected the approval to start the action; null if it has not.</summary>
+    public DateTimeOffset? CollectedAt { get; set; }
 
     /// <summary>When an incomplete restore may have lost the use or revocation of this approval; null if there was none.</summary>
     public DateTimeOffset? RestoredAt { get; set; }
@@ -176,13 +169,10 @@ public sealed record Approval
     /// <summary>True for a request of two-person administration. <see cref="CollectedAt"/> is then when its change was applied.</summary>
     public bool? Administration { get; set; }
 
-    /// <summary>False if the server is too old to say whether the approval was collected.</summary>
-    internal bool IsCollectionKnown { get; private set; }
-
     /// <summary>The latest result of the approved action; null until the requester reports it.</summary>
     public ReportedResult? Result { get; set; }
 
-    /// <summary>How many attempts of the action have started; null before server 0.7.0.</summary>
+    /// <summary>How many attempts of the action have started. Every response has it.</summary>
     public int? Attempts { get; set; }
 
     /// <summary>True if another attempt has started since <see cref="Result"/>; otherwise null.</summary>
@@ -194,7 +184,7 @@ public sealed record Approval
     /// <summary>The stages that applied but were skipped, and why; null if there are none, and for an item of a list.</summary>
     public IReadOnlyList<SkippedStage>? SkippedStages { get; set; }
 
-    /// <summary>The reasons of the rejection rules that could not be evaluated. Always empty before server 0.3.0.</summary>
+    /// <summary>The reasons of the rejection rules that could not be evaluated.</summary>
     public IReadOnlyList<string> Unchecked { get; set; } = [];
 
     /// <summary>The audiences for which the approval was exchanged for a token; see <see cref="ApprovalsClient.RedeemAsync"/>.</summary>

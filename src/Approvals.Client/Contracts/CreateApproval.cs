@@ -31,7 +31,7 @@ public sealed record CreateApproval
     /// <summary>The person who started the run, <c>user:NAME</c>, by the name with which they sign in. They do not vote on it.</summary>
     public string? Initiator { get; set; }
 
-    /// <summary>Up to ten more <c>user:</c> names that cannot vote, such as the user who started a re-run. Needs server 0.5.0.</summary>
+    /// <summary>Up to ten more <c>user:</c> names that cannot vote, such as the user who started a re-run.</summary>
     public IReadOnlyList<string>? AlsoStartedBy { get; set; }
 
     /// <summary>
@@ -40,13 +40,13 @@ public sealed record CreateApproval
     /// </summary>
     public string? Concurrency { get; set; }
 
-    /// <summary>The commits that ship. Approvers are warned if they go back in the concurrency group. Needs server 0.7.0.</summary>
+    /// <summary>The commits that ship. Approvers are warned if they go back in the concurrency group.</summary>
     public Source? Source { get; set; }
 
     /// <summary>How many milliseconds an approval counts, at least 1; null: for ever.</summary>
     public long? ValidForMs { get; set; }
 
-    /// <summary>The start time, at most a year ahead. It delays the approval, but not the deadline. Needs server 0.5.0.</summary>
+    /// <summary>The start time, at most a year ahead. It delays the approval, but not the deadline.</summary>
     public DateTimeOffset? NotBefore { get; set; }
 
     /// <summary>What people see first, at most 8 values of the context; null: the service chooses.</summary>
@@ -61,7 +61,7 @@ public sealed record CreateApproval
     /// <summary>The job that the request belongs to: one line of at most 200 characters.</summary>
     public string? JobId { get; set; }
 
-    /// <summary>What a workflow runs under the approval. The orchestrator sets this. Servers before 0.6.0 refuse it.</summary>
+    /// <summary>What a workflow runs under the approval. The orchestrator sets this.</summary>
     public Execution? Execution { get; set; }
 
     /// <summary>At most 50 tags, value by key; each key and each value is one line of at most 200 characters.</summary>

@@ -21,7 +21,7 @@ public sealed record Decision(
     /// <summary>The earlier approval that allows this one; null for every other cause than <see cref="DecisionCauses.Allowance"/>.</summary>
     public Guid? Allowance { get; init; }
 
-    /// <summary>One of <see cref="ReasonCodes"/>; null for every other reason, and before server 0.6.0.</summary>
+    /// <summary>One of <see cref="ReasonCodes"/>; null for every other reason.</summary>
     public string? ReasonCode { get; init; }
 
     /// <summary>

@@ -25,11 +25,11 @@ public sealed record HistoryQuery(
     HistorySort? Sort = null,
     int? PageSize = null)
 {
-    /// <summary>The current state, such as revoked. Servers older than 0.3.0 refuse this filter (400).</summary>
+    /// <summary>The current state, such as revoked.</summary>
     public EffectiveStatus? EffectiveStatus { get; init; }
 
     /// <summary>
-    /// True for only the requests that a policy or an allowance approved automatically, and false for all others. Requires server 0.6.0.
+    /// True for only the requests that a policy or an allowance approved automatically, and false for all others.
     /// </summary>
     public bool? Automatic { get; init; }
 

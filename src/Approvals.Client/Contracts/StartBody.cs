@@ -1,4 +1,4 @@
 namespace Approvals.Client.Contracts;
 
-/// <param name="Claim">Null unless it is false, because a 0.6.0 server refuses the field.</param>
+/// <param name="Claim">False to leave the approval unused; null for the default, which uses it.</param>
 internal sealed record StartBody(bool ReportsResult, bool? Claim = null);

@@ -1,5 +1,3 @@
-using System.Text.Json.Serialization;
-
 namespace Approvals.Client.Contracts;
 
 /// <summary>Figures over the approvals that were created within a span of time.</summary>
@@ -12,8 +10,7 @@ namespace Approvals.Client.Contracts;
 /// <param name="ActiveApprovers">How many principals voted.</param>
 /// <param name="PerWorkflow">The figures of the 1000 workflows with the most approvals, the largest first.</param>
 /// <param name="PerApprover">The figures of the 1000 principals with the most votes, the one with the most first.</param>
-[method: JsonConstructor]
-public sealed partial record Statistics(
+public sealed record Statistics(
     long Total,
     IReadOnlyDictionary<string, long> ByOutcome,
     IReadOnlyDictionary<string, long> ByCause,
@@ -24,9 +21,9 @@ public sealed partial record Statistics(
     IReadOnlyList<WorkflowStatistics> PerWorkflow,
     IReadOnlyList<ApproverStatistics> PerApprover)
 {
-    /// <summary>The number of revoked approvals, which <see cref="ByOutcome"/> counts as approved; null before server 0.3.0.</summary>
+    /// <summary>The number of revoked approvals, which <see cref="ByOutcome"/> counts as approved.</summary>
     public long? Revoked { get; init; }
 
-    /// <summary>The figures of the 1000 policies with the most requests, the largest first; null before server 0.6.0.</summary>
+    /// <summary>The figures of the 1000 policies with the most requests, the largest first.</summary>
     public IReadOnlyList<PolicyStatistics>? PerPolicy { get; init; }
 }

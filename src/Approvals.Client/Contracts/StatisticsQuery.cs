@@ -12,6 +12,6 @@ public sealed record StatisticsQuery
     /// <inheritdoc cref="HistoryQuery.Automatic"/>
     public bool? Automatic { get; init; }
 
-    /// <summary>The name of a policy. Requires server 0.6.0.</summary>
+    /// <summary>The name of a policy.</summary>
     public string? Policy { get; init; }
 }

@@ -12,20 +12,12 @@ internal static class StartCall
     /// <param name="runKey">Identifies the run. A call with the same key is checked again, and any other call is refused.</param>
     /// <param name="reportsResult">True if the run holds its concurrency group until it reports a result.</param>
     /// <exception cref="ApprovalsException">The action must not start now. See <see cref="StartLoop.IsTemporary"/>.</exception>
-    public static async Task<Approval> SendAsync(
+    public static Task<Approval> SendAsync(
         Repeater repeater, Guid id, string runKey, bool reportsResult, CancellationToken cancellationToken)
     {
         var path = PathOf(id);
         var call = reportsResult ? Call.Post(path, new StartBody(true), ClientJson.Default.StartBody, runKey) : Call.Post(path, runKey);
-        try
-        {
-            return await ExchangeAsync(repeater, call, cancellationToken).ConfigureAwait(false);
-        }
-        catch (ApprovalsException refusal) when (OlderServers.LacksStart(refusal))
-        {
-            // This is not remembered, because the next call can reach an upgraded node.
-            return await OlderServers.StartAsync(repeater, id, runKey, cancellationToken).ConfigureAwait(false);
-        }
+        return ExchangeAsync(repeater, call, cancellationToken);
     }
 
     /// <summary>Starts the action and records its order, but does not use up the approval. Only the requester can call it.</summary>
@@ -38,10 +30,6 @@ internal static class StartCall
         try
         {
             return await ExchangeAsync(repeater, call, cancellationToken).ConfigureAwait(false);
-        }
-        catch (ApprovalsException refusal) when (OlderServers.LacksStartWithoutClaim(refusal))
-        {
-            return await ApprovalCheck.EnsureApprovedAsync(repeater, id, cancellationToken).ConfigureAwait(false);
         }
         catch (ApprovalsException refusal) when (refusal.Code == ErrorCodes.Superseded)
         {

@@ -58,7 +58,7 @@ internal sealed class StartLoop(Exchange exchange, DecisionWaits waits, Approval
         RunAsync(attempt, CreateWait(id, report), limit, options.Time, cancellationToken);
 
     Task IStartWatch.WaitAsync(Guid id, Action<string?> onHold, CancellationToken cancellationToken) =>
-        waits.RunUntilStartAsync(id, onHold, comments: null, cancellationToken);
+        waits.RunAsync(id, onHold, comments: null, cancellationToken);
 
     Task<Approval> IStartWatch.ReadAsync(Guid id, CancellationToken cancellationToken) =>
         ApprovalCheck.ReadAsync(once, id, cancellationToken);

@@ -26,10 +26,10 @@ internal sealed record Call(HttpMethod Method, string Path, byte[]? Body = null,
     /// </summary>
     public bool MayHaveBeenSent { get; set; } = Body is null;
 
-    /// <summary>One of <see cref="Contracts.ReasonCodes"/>. It is a header, because older servers refuse unknown fields.</summary>
+    /// <summary>The value of the header <c>Approval-Reason-Code</c>: one of <see cref="Contracts.ReasonCodes"/>.</summary>
     public string? ReasonCode { get; init; }
 
-    /// <summary>Ends a long poll as soon as the request has a later version. Servers before 0.7.0 ignore it.</summary>
+    /// <summary>Ends a long poll as soon as the request has a later version.</summary>
     public int? KnownVersion { get; init; }
 
     /// <summary>The value of the header <c>Enclosing-Approvals</c>.</summary>

@@ -22,21 +22,6 @@ internal sealed class DecisionWaits(HttpClient http, Exchange exchange, Approval
         return decided;
     }
 
-    /// <summary>Server 0.5.0 does not hold the poll for a used approval, so it is repeated until the freeze has ended.</summary>
-    public async Task<Approval> RunUntilStartAsync(
-        Guid id, Action<string?>? onHold, CommentWatch? comments, CancellationToken cancellationToken)
-    {
-        var backoff = new Backoff(options);
-        while (true)
-        {
-            var decided = await RunAsync(id, onHold, comments, cancellationToken).ConfigureAwait(false);
-            if (decided.StartHold is null)
-                return decided;
-            onHold?.Invoke(decided.StartHold.Describe());
-            await Task.Delay(backoff.Next(null), options.Time, cancellationToken).ConfigureAwait(false);
-        }
-    }
-
     private async Task<Approval> WaitAsync(Guid id, Action<string?>? onHold, CommentWatch? comments, CancellationToken cancellationToken)
     {
         try

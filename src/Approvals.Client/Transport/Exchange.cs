@@ -143,7 +143,6 @@ internal sealed class Exchange(HttpClient http, ApprovalsClientOptions options)
         using var request = call.ToRequest();
         request.Version = http.DefaultRequestVersion;
         request.VersionPolicy = http.DefaultVersionPolicy;
-        // Without a User-Agent, the server assumes a client that predates freezes.
         if (!http.DefaultRequestHeaders.NonValidated.Contains("User-Agent"))
             request.Headers.UserAgent.Add(Product);
         if (token is not null)
@@ -268,7 +267,7 @@ internal sealed class Exchange(HttpClient http, ApprovalsClientOptions options)
         try
         {
             var body = await response.Content.ReadAsStringAsync(cancellationToken).ConfigureAwait(false);
-            return JsonSerializer.Deserialize(body, ClientJson.Default.Problem);
+            return SupportedServer.Require(JsonSerializer.Deserialize(body, ClientJson.Default.Problem));
         }
         catch (Exception unreadable) when (unreadable is JsonException or HttpRequestException or IOException)
         {
@@ -294,7 +293,8 @@ internal sealed class Exchange(HttpClient http, ApprovalsClientOptions options)
     {
         try
         {
-            return JsonSerializer.Deserialize(body, json) ?? throw new JsonException("The response is null.");
+            var parsed = JsonSerializer.Deserialize(body, json) ?? throw new JsonException("The response is null.");
+            return SupportedServer.Require(parsed);
         }
         catch (JsonException unreadable)
         {

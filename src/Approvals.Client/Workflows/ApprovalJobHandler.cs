@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text.Json;
 using Approvals.Client.Ci;
 using Approvals.Client.Contracts;
@@ -14,7 +13,7 @@ namespace Approvals.Client.Workflows;
 /// The <c>contextFrom</c> field adds outputs of the job's dependencies to the context, as in <c>{"digest": "/build/digest"}</c>.
 /// </summary>
 /// <param name="client">The client that creates the approval.</param>
-public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHandler
+public sealed class ApprovalJobHandler(ApprovalsClient client) : IJobHandler
 {
     /// <summary>CI systems kill a process a few seconds after they signal it.</summary>
     private static readonly TimeSpan CreationGrace = TimeSpan.FromSeconds(5);
@@ -78,7 +77,7 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
         return JobResult.Success(output);
     }
 
-    /// <summary>Reports a result. A server older than 0.3.0 cannot store it, which is not an error.</summary>
+    /// <summary>Reports a result, unless the attempt already has one.</summary>
     /// <param name="onRetry">If set, the report continues through an outage, and this receives a line about that.</param>
     /// <exception cref="ApprovalsException">The result could not be reported.</exception>
     internal async Task ReportAsync(Guid id, ResultReport report, Action<string>? onRetry, CancellationToken cancellationToken)
@@ -90,26 +89,10 @@ public sealed partial class ApprovalJobHandler(ApprovalsClient client) : IJobHan
                 : client.ReportResultPatientlyAsync(id, report, onRetry, cancellationToken);
             await reporting.ConfigureAwait(false);
         }
-        catch (ApprovalsException unknown) when (unknown.Status == HttpStatusCode.NotFound)
-        {
-            // The server has no such route.
-        }
         catch (ApprovalsException reported) when (reported.Code == ErrorCodes.AlreadyReported)
         {
-            await CommentOnOtherOutcomeAsync(id, report, cancellationToken).ConfigureAwait(false);
+            // An earlier process of this run has reported the attempt.
         }
-    }
-
-    /// <summary>Before server 0.7.0, a result never changes, so a comment says that a resumed run ended differently.</summary>
-    private async Task CommentOnOtherOutcomeAsync(Guid id, ResultReport report, CancellationToken cancellationToken)
-    {
-        var approval = await client.GetAsync(id, cancellationToken).ConfigureAwait(false);
-        if (approval.Result?.Outcome == report.Outcome)
-            return;
-        var outcome = report.Outcome == ResultOutcome.Succeeded ? "succeeded" : "failed";
-        var text = $"The run was resumed under this approval and {outcome}. {report.Message}";
-        if (!approval.Comments.Any(comment => comment.Text == text))
-            await client.CommentAsync(id, text, cancellationToken: cancellationToken).ConfigureAwait(false);
     }
 
     private async Task<JobResult> AskAsync(JobRequests requests, JobRun run, CancellationToken cancellationToken)

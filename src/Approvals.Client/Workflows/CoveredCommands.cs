@@ -25,10 +25,6 @@ internal sealed record CoveredCommands
 
     private const int FingerprintBytes = 8;
 
-    private const string ChangedText = "These files changed during this run. Its values come from before the change:";
-
-    private const string InterruptedText = "These jobs were interrupted. Approving runs them again from the start:";
-
     private const string FinishedText = "These jobs ran under an earlier approval. They do not run again, even if their files changed:";
 
     private readonly List<JobCommand> remaining;
@@ -79,16 +75,6 @@ internal sealed record CoveredCommands
     };
 
     public static string HashOf(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
-
-    /// <summary>The description for a server that does not accept <see cref="Execution"/>, and so cannot warn the approvers.</summary>
-    public string? AddWithWarningsTo(string? description, string key)
-    {
-        var warnings = WarningOf(ChangedText, ChangedFiles) + WarningOf(InterruptedText, InterruptedJobs);
-        return warnings.Length == 0 ? AddTo(description, key) : warnings + AddTo(description, key);
-
-        static string WarningOf(string text, IReadOnlyList<string> names) =>
-            names.Count == 0 ? "" : $"**{text}**\n\n{CodeBlockOf(Visible(NamesOf(names)))}\n\n";
-    }
 
     /// <summary>Puts the commands first, so that no Markdown in the description can hide them.</summary>
     /// <param name="key">The idempotency key, which salts the fingerprint of the files.</param>

@@ -138,16 +138,18 @@ internal sealed class JobRequests(
         // A program that calls the handler itself has named the run, so its key replays the approval.
         if (run.Scope is not { } scope)
             return await client.CreateAsync(body, next, cancellationToken).ConfigureAwait(false);
-        var asText = body with { Description = scope.Commands.AddWithWarningsTo(request.Description, key) };
-        if (mayHaveEarlierRequest && await FindEarlierAsync([asText, body], next, cancellationToken).ConfigureAwait(false) is { } earlier)
+        var structured = body with { Description = scope.Commands.AddTo(request.Description, key), Execution = scope.Commands.Execution };
+        var earlier = mayHaveEarlierRequest
+            ? await FindEarlierAsync([structured, body], next, cancellationToken).ConfigureAwait(false)
+            : null;
+        if (earlier is not null)
             return earlier;
 
-        var structured = body with { Description = scope.Commands.AddTo(request.Description, key), Execution = scope.Commands.Execution };
         for (; ; next += "+")
         {
             try
             {
-                return await CreateEitherAsync(structured, asText, next, cancellationToken).ConfigureAwait(false);
+                return await CreateUntilCollectedAsync(structured, next, cancellationToken).ConfigureAwait(false);
             }
             catch (ApprovalsException reused) when (reused.Code == ErrorCodes.IdempotencyKeyReused)
             {
@@ -156,20 +158,6 @@ internal sealed class JobRequests(
                 run.Report("the run has an unused request for other commands or settings; requesting a new approval");
                 await WithdrawAsync(outdated.Id).ConfigureAwait(false);
             }
-        }
-    }
-
-    /// <summary>A server before 0.6.0 refuses <c>execution</c>, and a request that it has stored is found only without the field.</summary>
-    private async Task<Approval> CreateEitherAsync(
-        CreateApproval structured, CreateApproval asText, string next, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await CreateUntilCollectedAsync(structured, next, cancellationToken).ConfigureAwait(false);
-        }
-        catch (ApprovalsException refusal) when (structured.Execution is not null && OlderServers.LacksExecution(refusal))
-        {
-            return await CreateUntilCollectedAsync(asText, next, cancellationToken).ConfigureAwait(false);
         }
     }
 
@@ -195,22 +183,14 @@ internal sealed class JobRequests(
     private async Task<Approval> CreateUntilCollectedAsync(CreateApproval body, string next, CancellationToken cancellationToken)
     {
         var continued = group is null ? null : run.Scope?.FindContinued?.Invoke(group);
-        for (var expiries = 0; ;)
+        try
         {
-            try
-            {
-                // The refusal releases the key. A server older than 0.1.0 needs another one.
-                var suffix = new string('+', Math.Max(0, expiries - 1));
-                return await client.CreateUntilCollectedAsync(body, next + suffix, continued, cancellationToken).ConfigureAwait(false);
-            }
-            catch (ApprovalsException late) when (late.Code == ErrorCodes.Expired)
-            {
-                expiries++;
-            }
-            catch (ApprovalsException unknown) when (continued is not null && OlderServers.LacksContinues(unknown))
-            {
-                continued = null;
-            }
+            return await client.CreateUntilCollectedAsync(body, next, continued, cancellationToken).ConfigureAwait(false);
+        }
+        catch (ApprovalsException late) when (late.Code == ErrorCodes.Expired)
+        {
+            // The refusal has released the key.
+            return await client.CreateUntilCollectedAsync(body, next, continued, cancellationToken).ConfigureAwait(false);
         }
     }
 

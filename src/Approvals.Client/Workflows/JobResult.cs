@@ -1,5 +1,8 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
 using System.Text.Json;
-using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+using Approvals.Client.Contracts;
 using Approvals.Client.Starting;
 
 namespace Approvals.Client.Workflows;
@@ -11,9 +14,12 @@ namespace Approvals.Client.Workflows;
 /// A JSON value for the jobs that depend on this one; null when there is none. It is kept in the journal. An <see cref="ApprovalJobHandler"/> returns an
 /// <see cref="ApprovalOutput"/>.
 /// </param>
-[method: JsonConstructor]
-public sealed partial record JobResult(JobStatus Status, string? Reason = null, JsonElement? Output = null)
+public sealed record JobResult(JobStatus Status, string? Reason = null, JsonElement? Output = null)
 {
+    private const string UsesReflection = "The output is serialized with reflection. Pass a JsonElement instead.";
+
+    private static JsonSerializerOptions? reflectionOptions;
+
     /// <summary>One of <see cref="ErrorCodes"/> if an <see cref="ApprovalsException"/> failed the job; otherwise null.</summary>
     internal string? ErrorCode { get; init; }
 
@@ -30,10 +36,25 @@ public sealed partial record JobResult(JobStatus Status, string? Reason = null, 
     /// <param name="output">As <see cref="Output"/>.</param>
     public static JobResult Success(JsonElement? output = null) => new(JobStatus.Succeeded, null, output);
 
+    /// <summary>The result of a job that succeeded, with any object as its output.</summary>
+    /// <param name="output">It is serialized as JSON, with camel-case names.</param>
+    [OverloadResolutionPriority(-1)]
+    [RequiresUnreferencedCode(UsesReflection)]
+    [RequiresDynamicCode(UsesReflection)]
+    public static JobResult Success(object? output) => Success(ToJson(output));
+
     /// <summary>The result of a job that failed.</summary>
     /// <param name="reason">As <see cref="Reason"/>.</param>
     /// <param name="output">As <see cref="Output"/>.</param>
     public static JobResult Failure(string reason, JsonElement? output = null) => new(JobStatus.Failed, reason, output);
+
+    /// <summary>The result of a job that failed, with any object as its output.</summary>
+    /// <param name="reason">As <see cref="Reason"/>.</param>
+    /// <param name="output">It is serialized as JSON, with camel-case names.</param>
+    [OverloadResolutionPriority(-1)]
+    [RequiresUnreferencedCode(UsesReflection)]
+    [RequiresDynamicCode(UsesReflection)]
+    public static JobResult Failure(string reason, object? output) => Failure(reason, ToJson(output));
 
     /// <summary>A failure with the messages of an exception and its causes, because the first often only refers to a cause.</summary>
     internal static JobResult Of(Exception failure)
@@ -53,5 +74,18 @@ public sealed partial record JobResult(JobStatus Status, string? Reason = null, 
             Obstacle = StartLoop.IsTemporary(refusal) ? refusal : null,
             SupersededBy = refusal.Code == ErrorCodes.Superseded ? refusal.Problem?.Approval?.SupersededBy : null,
         };
+    }
+
+    [RequiresUnreferencedCode(UsesReflection)]
+    [RequiresDynamicCode(UsesReflection)]
+    private static JsonElement? ToJson(object? output)
+    {
+        if (output is null)
+            return null;
+        reflectionOptions ??= new JsonSerializerOptions(ClientJson.Default.Options)
+        {
+            TypeInfoResolver = JsonTypeInfoResolver.Combine(ClientJson.Default, new DefaultJsonTypeInfoResolver()),
+        };
+        return JsonSerializer.SerializeToElement(output, output.GetType(), reflectionOptions);
     }
 }

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text.Json;
-using System.Text.Json.Serialization;
 
 namespace Approvals.Client.Workflows;
 
@@ -9,8 +8,7 @@ namespace Approvals.Client.Workflows;
 /// <param name="RunId">Identifies this run of the workflow; the same after a restart of the process.</param>
 /// <param name="Job">The job to run.</param>
 /// <param name="Dependencies">The results of the jobs that this one depends on, by <see cref="Job.Id"/>; all of them succeeded.</param>
-[method: JsonConstructor]
-public sealed partial record JobRun(string WorkflowId, string RunId, Job Job, IReadOnlyDictionary<string, JobResult> Dependencies)
+public sealed record JobRun(string WorkflowId, string RunId, Job Job, IReadOnlyDictionary<string, JobResult> Dependencies)
 {
     /// <summary>
     /// The same for every attempt of this job in this run, and different for all others: <c>job-</c> and the lower-case hex SHA-256 of workflow, run and

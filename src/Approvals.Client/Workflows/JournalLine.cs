@@ -4,7 +4,7 @@ using System.Text.Json;
 namespace Approvals.Client.Workflows;
 
 /// <summary>The stored form of a <see cref="JournalRecord"/>. A line is a success unless it has the member of another kind.</summary>
-/// <param name="Job">Empty for the other kinds, so that versions before 0.6.0 do not count any real job as finished.</param>
+/// <param name="Job">The job that has succeeded. Empty for the other kinds.</param>
 internal sealed record JournalLine(string Job = "", JsonElement? Output = null, IReadOnlyDictionary<string, Guid>? Approvals = null)
 {
     public JsonElement? WrappedOutput { get; init; }

@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace Approvals.Client.Workflows;
 
 /// <summary>A job that has succeeded.</summary>
-/// <param name="Approvals">The request of each approval job that the job ran under. Versions before 0.3.0 omit and ignore it.</param>
+/// <param name="Approvals">The request of each approval job that the job ran under. Empty in a journal from before 0.3.0.</param>
 internal sealed record SuccessRecord(string Job, JsonElement? Output, IReadOnlyDictionary<string, Guid> Approvals) : JournalRecord
 {
     /// <inheritdoc cref="JobResult.WrappedOutput"/>

@@ -1,15 +1,13 @@
 using System.Buffers;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using System.Text.Json.Serialization;
 
 namespace Approvals.Client.Workflows;
 
 /// <summary>Jobs that depend on each other. <see cref="WorkflowOrchestrator"/> checks and runs them.</summary>
 /// <param name="Id">The id of the workflow, one line of at most 200 characters; its approvals carry it as <c>workflowId</c>.</param>
 /// <param name="Jobs">The jobs, in any order.</param>
-[method: JsonConstructor]
-public sealed partial record Workflow(string Id, IReadOnlyList<Job> Jobs)
+public sealed record Workflow(string Id, IReadOnlyList<Job> Jobs)
 {
     /// <summary>What was wrong with the text that the workflow was read from.</summary>
     internal IReadOnlyList<string> TextErrors { get; init; } = [];

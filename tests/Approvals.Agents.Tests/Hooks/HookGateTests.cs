@@ -109,7 +109,6 @@ public sealed class HookGateTests
 
     [Theory]
     [InlineData("frozen", "In other words.", "deny")]
-    [InlineData(null, "A freeze applies until it is lifted. Reason: Incident", "deny")]
     [InlineData(null, "Nobody decided.", "ask")]
     public async Task Timeout_because_of_a_freeze_never_prompts_locally(string? code, string reason, string expected)
     {
@@ -122,7 +121,6 @@ public sealed class HookGateTests
 
     [Theory]
     [InlineData("withdrawn", "In other words.", "allow")]
-    [InlineData(null, "The agent no longer waits for an answer.", "allow")]
     [InlineData(null, "Not needed.", "deny")]
     public async Task Hook_asks_again_only_if_another_hook_withdrew_the_request(string? code, string reason, string expected)
     {

@@ -4,7 +4,8 @@ using Approvals.Cli.Tests.Support;
 namespace Approvals.Cli.Tests.Running;
 
 /// <summary>
-/// Cuts the journals of released CLIs after each record, and resumes them with this CLI. Run with UPDATE_GOLDEN=1 after an intended change.
+/// Cuts a journal of the previous release's CLI after each record, and resumes it with this CLI.
+/// Run with UPDATE_GOLDEN=1 after an intended change.
 /// </summary>
 [Trait("Tier", "System")]
 public sealed class ReleasedJournalTests(RealService service) : IClassFixture<RealService>
@@ -14,9 +15,7 @@ public sealed class ReleasedJournalTests(RealService service) : IClassFixture<Re
     [Fact]
     public async Task Journal_that_is_cut_after_any_record_resumes_as_in_the_golden_file()
     {
-        string[] cuts = [.. await ResumeEachCutAsync("0.5.0"), .. await ResumeEachCutAsync("0.6.0")];
-
-        var text = string.Join('\n', cuts);
+        var text = string.Join('\n', await ResumeEachCutAsync());
         if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
             await File.WriteAllTextAsync(Golden, text);
         var expected = await File.ReadAllTextAsync(Golden);
@@ -26,17 +25,17 @@ public sealed class ReleasedJournalTests(RealService service) : IClassFixture<Re
         text.ShouldBe(expected);
     }
 
-    private async Task<string[]> ResumeEachCutAsync(string version)
+    private async Task<string[]> ResumeEachCutAsync()
     {
-        using var whole = new ReleasedWorkflowRun(service, version);
+        using var whole = new ReleasedWorkflowRun(service);
         var records = await whole.WriteJournalAsync(int.MaxValue);
         var cuts = new string[records.Length];
         await Parallel.ForAsync(0, records.Length, new ParallelOptions { MaxDegreeOfParallelism = 3 }, async (last, _) =>
         {
-            using var run = new ReleasedWorkflowRun(service, version);
+            using var run = new ReleasedWorkflowRun(service);
             var kept = await run.WriteJournalAsync(last + 1);
             kept.Select(Describe).ShouldBe(records.Take(last + 1).Select(Describe));
-            cuts[last] = $"== {version}, cut after record {last + 1}: {Describe(kept[last])}\n{await run.ResumeAsync()}";
+            cuts[last] = $"== Cut after record {last + 1}: {Describe(kept[last])}\n{await run.ResumeAsync()}";
         });
         return cuts;
     }

@@ -6,8 +6,8 @@ using Approvals.Testing;
 
 namespace Approvals.Cli.Tests.Running;
 
-/// <summary>A workflow run that a released CLI begins and this CLI resumes. It has its own folder and workflow ID.</summary>
-internal sealed partial class ReleasedWorkflowRun(RealService service, string version) : IDisposable
+/// <summary>A workflow run that the previous release's CLI begins and this CLI resumes. It has its own folder and workflow ID.</summary>
+internal sealed partial class ReleasedWorkflowRun(RealService service) : IDisposable
 {
     private const string Line = "workflow run w.yaml --journal run.jsonl";
 
@@ -24,7 +24,6 @@ internal sealed partial class ReleasedWorkflowRun(RealService service, string ve
     private readonly RunScripts scripts = new(service);
     private readonly string workflowId = $"release-{Guid.NewGuid()}";
 
-    /// <summary>Version 0.5.0 has no <c>safeToRepeat</c>.</summary>
     private string Workflow => $$"""
         id: {{workflowId}}
         jobs:
@@ -41,7 +40,7 @@ internal sealed partial class ReleasedWorkflowRun(RealService service, string ve
             type: sh
             dependencies: [production]
             config: { run: sh job.sh }
-            {{(version == "0.5.0" ? "" : "safeToRepeat: true")}}
+            safeToRepeat: true
           - { id: deploy, type: sh, dependencies: [migrate], config: { run: sh job.sh shop.txt } }
         """;
 
@@ -52,7 +51,7 @@ internal sealed partial class ReleasedWorkflowRun(RealService service, string ve
     /// <returns>The records that remain in the journal.</returns>
     public async Task<string[]> WriteJournalAsync(int records)
     {
-        var cli = Path.Combine(Path.GetDirectoryName(ReleasedServer.Of(version))!, "cli", "approvals");
+        var cli = Path.Combine(Path.GetDirectoryName(ReleasedServer.Previous)!, "cli", "approvals");
         scripts.Folder.Write("w.yaml", Workflow);
         scripts.Folder.Write("job.sh", JobScript);
         await ShellAsync("mkfifo build.pipe stage.pipe migrate.pipe deploy.pipe; touch deploy.broken");

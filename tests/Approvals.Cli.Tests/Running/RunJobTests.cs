@@ -239,31 +239,6 @@ public sealed class RunJobTests(RealService service) : IClassFixture<RealService
         }
     }
 
-    [Fact]
-    public async Task Run_and_workflow_work_with_a_server_of_version_0_3()
-    {
-        var older = new RealService { Assembly = ReleasedServer.Of("0.3.0") };
-        await older.InitializeAsync();
-        try
-        {
-            using var against = new RunScripts(older);
-            against.Folder.Write("deploy.sh", "#!/bin/sh\necho deployed $APPROVALS_APPROVED_BY\n", isExecutable: true);
-            against.Folder.Write("w.json", """
-                {"id":"w","jobs":[{"id":"gate","type":"approval","config":{"title":"Deploy","approvers":["group:ops"]}},
-                  {"id":"deploy","type":"deploy","dependencies":["gate"],"config":{"run":"./deploy.sh"}}]}
-                """);
-            var (run, id) = await against.ApproveAfterAsync($"{Ask} -- ./deploy.sh", "true", GitHub);
-            run.Output.ShouldBe("deployed user:ann\n", run.Error);
-            (await against.RunAsync($"approvals show {id}")).Output.ShouldNotMatch("(?m)^Started +(?!by)\\S");
-            for (var round = 0; round < 2; round++)
-                (await against.ApproveAfterAsync("approvals workflow run w.json --run-id 7", "true")).Run.Exit.ShouldBe(0);
-        }
-        finally
-        {
-            await older.DisposeAsync();
-        }
-    }
-
     private async Task<(string, string)> KeyAsync()
     {
         var admin = ("APPROVALS_TOKEN", Tokens.Create("oliver", ["operator"], []));

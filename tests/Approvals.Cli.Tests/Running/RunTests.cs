@@ -308,13 +308,13 @@ public sealed class RunTests : IDisposable
     }
 
     [Theory]
-    [InlineData(HttpStatusCode.NotFound, false)]
-    [InlineData(HttpStatusCode.Forbidden, true)]
-    public async Task Refused_report_keeps_the_exit_code(HttpStatusCode status, bool warns)
+    [InlineData(HttpStatusCode.NotFound)]
+    [InlineData(HttpStatusCode.Forbidden)]
+    public async Task Refused_report_keeps_the_exit_code(HttpStatusCode status)
     {
         service.On(Report, "", status, "text/plain");
         var run = await Run.Async(service, "run", "--", "sh", "-c", "exit 3");
-        (run.Exit, run.Error.Contains("could not be reported", StringComparison.Ordinal)).ShouldBe((3, warns));
+        (run.Exit, run.Error.Contains("could not be reported", StringComparison.Ordinal)).ShouldBe((3, true));
     }
 
     [Fact]

@@ -195,52 +195,6 @@ public sealed class StarterTests(RealService service) : IClassFixture<RealServic
         }
     }
 
-    [Fact]
-    public async Task Key_of_version_0_4_resumes_a_request_and_makes_a_run_ask_again()
-    {
-        var released = Path.Combine(Path.GetDirectoryName(ReleasedServer.Of("0.4.0"))!, "cli");
-        (string, string)[] job = [.. VariablesOf("GitLab"), await KeyAsync(scripts)];
-        var request = $"approvals request --title Deploy --idempotency-key {Guid.NewGuid()} -o json";
-        var run = $"{Ask} --idempotency-key {Guid.NewGuid()} --wait-for 0s -- touch ran";
-        var first = await scripts.RunAsync($"PATH='{released}':$PATH; {request}; {run}", job);
-        first.Exit.ShouldBe(13, first.Error);
-        await scripts.Ann.ApproveAsync(Approver.IdIn(first.Error)!);
-
-        var again = await scripts.RunAsync($"{request}; {run}", job);
-
-        ((string?)JsonNode.Parse(again.Output)!["id"]).ShouldBe((string?)JsonNode.Parse(first.Output)!["id"]);
-        again.Error.ShouldContain($"so these names are not excluded from voting: user:{AnnLee}, user:alee.");
-        again.Exit.ShouldBe(13, again.Error);
-        ((string?)(await scripts.Ann.GetAsync(Approver.IdIn(first.Error)!))["effectiveStatus"]).ShouldBe("revoked");
-        var replacement = await scripts.Ann.GetAsync(Approver.IdIn(again.Error)!);
-        ((string?)replacement["status"]).ShouldBe("pending");
-        ((string?)replacement["initiator"]).ShouldBe($"user:{AnnLee}");
-        File.Exists(scripts.Folder.PathOf("ran")).ShouldBeFalse();
-    }
-
-    [Fact]
-    public async Task Every_client_works_with_version_0_4_and_says_who_is_not_excluded()
-    {
-        var older = new RealService { Assembly = ReleasedServer.Of("0.4.0") };
-        await older.InitializeAsync();
-        try
-        {
-            using var against = Prepare(older);
-            (string, string)[] job = [.. VariablesOf("GitLab"), await KeyAsync(against)];
-            foreach (var command in Commands)
-            {
-                var (run, id) = await against.ApproveAfterAsync(command, "true", job);
-                run.Exit.ShouldBe(0, run.Error);
-                run.Error.ShouldContain($"these names are not excluded from voting: user:{AnnLee}.");
-                ((string?)(await against.Ann.GetAsync(id))["initiator"]).ShouldBe("user:alee");
-            }
-        }
-        finally
-        {
-            await older.DisposeAsync();
-        }
-    }
-
     /// <summary>Checks that the starters cannot approve the command, and that it succeeds after another approval.</summary>
     /// <returns>The command's log.</returns>
     private async Task<string> RefusesAsync(string command, string platform, params string[] starters)

@@ -9,6 +9,13 @@ internal sealed class FakeService : HttpMessageHandler
 {
     public const string Id = "0199aaaa-0000-7000-8000-000000000001";
 
+    /// <summary>The reads that accompany <c>show</c> and <c>approve</c>, for tests that are not about them.</summary>
+    private static readonly Dictionary<string, string> DefaultAnswers = new(StringComparer.Ordinal)
+    {
+        [$"GET /api/approvals/{Id}/content"] = """{"warnings":[],"values":[],"artifacts":[]}""",
+        [$"GET /api/approvals/{Id}/vote-warning"] = """{"warning":null,"claimWarnings":[],"note":null,"notices":[]}""",
+    };
+
     private readonly Dictionary<string, Queue<(HttpStatusCode Status, string Body, string Type)>> answers = new(StringComparer.Ordinal);
 
     /// <summary>The approved request that a create or a wait has returned. Later reads return it too.</summary>
@@ -46,7 +53,7 @@ internal sealed class FakeService : HttpMessageHandler
 
     /// <summary>An approval as the service answers it.</summary>
     public static string Approval(string status = "pending", string cause = "votes", string title = "Deploy 4711", string inputs = "[]") => $$"""
-        {"id":"{{Id}}","version":1,"revision":1,"status":"{{status}}","effectiveStatus":"{{status}}",
+        {"id":"{{Id}}","version":1,"revision":1,"status":"{{status}}","effectiveStatus":"{{status}}","attempts":0,
         "title":"{{title}}","description":null,"context":{"build":4711},"contextHash":"sha256:00",
         "requester":"service:ci","approvers":["group:ops"],"progress":{"approved":0,"required":1,"waitingOn":["group:ops"]},"votes":[],"inputs":{{inputs}},"deadline":"2026-01-31T10:00:00.000Z",
         "decision":{{(status == "pending" ? "null" : $$"""{"outcome":"{{status}}","cause":"{{cause}}","by":["user:ann"],"reason":"Tests are red.","inputs":null,"at":"2026-01-31T09:00:00.000Z"}""")}},
@@ -65,6 +72,8 @@ internal sealed class FakeService : HttpMessageHandler
             return new HttpResponseMessage(HttpStatusCode.OK) { Content = new StringContent(approved, Encoding.UTF8, "application/json") };
         if (call == $"POST /api/approvals/{Id}/start" && !answers.ContainsKey(call))
             AnswerStartLikeRead(call);
+        if (!answers.ContainsKey(call) && DefaultAnswers.TryGetValue(call, out var usual))
+            On(call, usual);
         if (!answers.TryGetValue(call, out var queue))
             throw new HttpRequestException($"Connection refused ({request.RequestUri.Authority})");
         var (status, body, type) = queue.Count > 1 ? queue.Dequeue() : queue.Peek();

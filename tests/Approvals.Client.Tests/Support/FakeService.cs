@@ -192,7 +192,14 @@ internal sealed class FakeService : IAsyncDisposable
     {
         var key = context.Request.Headers["Idempotency-Key"].ToString();
         if (key.Length > 0 && created.TryGetValue(key, out var before))
-            return expired.ContainsKey(before) ? (409, Some.Problem(409, "expired", "The approval has expired.")) : (200, approvals[before]);
+        {
+            if (!expired.ContainsKey(before))
+                return (200, approvals[before]);
+            if (context.Request.Query.ContainsKey("untilCollected"))
+                created.TryRemove(key, out _);
+            return (409, Some.Problem(409, "expired", "The approval has expired."));
+        }
+
         var approval = Some.Pending(JsonNode.Parse(body)!.AsObject());
         var id = approval["id"]!.GetValue<string>();
         approvals[id] = approval;

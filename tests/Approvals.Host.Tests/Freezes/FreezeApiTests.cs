@@ -52,20 +52,21 @@ public sealed class FreezeApiTests(RedeemTests.Nodes nodes) : IClassFixture<Rede
     }
 
     [Fact]
-    public async Task Frozen_approval_has_the_status_pending_only_for_older_clients()
+    public async Task Frozen_approval_keeps_its_status_but_is_effectively_pending()
     {
         var approval = new Approval(nodes.One, (await nodes.One.SendAsync(Ci, HttpMethod.Post, "/api/approvals", Body())).String("id"));
         await approval.Approve(Ann);
         var freeze = await FreezeAsync();
-        var accept = ("Accept", "application/json");
 
-        (await StatusAsync(accept)).ShouldBe("pending");
-        (await StatusAsync(accept, ("User-Agent", "approvals-dotnet"))).ShouldBe("approved");
+        (await StatusesAsync()).ShouldBe(("approved", "pending"));
         await LiftAsync(freeze);
-        (await StatusAsync(accept)).ShouldBe("approved");
+        (await StatusesAsync()).ShouldBe(("approved", "approved"));
 
-        async Task<string> StatusAsync(params (string, string)[] headers) =>
-            (await nodes.One.SendAsync(Ci, HttpMethod.Get, "/api/approvals/" + approval.Id, null, headers)).String("status");
+        async Task<(string, string)> StatusesAsync()
+        {
+            var read = await nodes.One.SendAsync(Ci, HttpMethod.Get, "/api/approvals/" + approval.Id, null, ("Accept", "application/json"));
+            return (read.String("status"), read.String("effectiveStatus"));
+        }
     }
 
     [Fact]
