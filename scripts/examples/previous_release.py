@@ -63,7 +63,6 @@ COMMANDS = {
         Command(51, compares_output=True),
         Command(63, _OPERATOR),
     ],
-    "docs/operate/sign-in.md": [Command(143, _OPERATOR)],
     "docs/operate/upgrade.md": [Command(94, _OPERATOR)],
     "docs/reference/api.md": [
         Command(17),
@@ -74,4 +73,6 @@ COMMANDS = {
     "docs/reference/command-line.md": [Command(154, "ann approves")],
     "docs/reference/shell-script.md": [Command(6, "ann approves")],
     "docs/troubleshoot/nobody-notified.md": [Command(9, _OPERATOR)],
+    # This page is last, because it signs out the approver.
+    "docs/operate/sign-in.md": [Command(143, _OPERATOR)],
 }

@@ -82,12 +82,8 @@ class Server:
             for item in self._list(kind):
                 self._call(_OPERATOR, "DELETE", f"{kind}/{item['id']}")
         for allowance in self._list("allowances?all=true"):
-            if allowance["policy"]["name"] not in self._demo_policies:
-                self._call(
-                    _OPERATOR,
-                    "DELETE",
-                    f"approvals/{allowance['id']}/allowance",
-                )
+            path = f"approvals/{allowance['approvalId']}/allowance"
+            self._call(_OPERATOR, "DELETE", path)
         for policy in self._list("policies"):
             if policy["name"] not in self._demo_policies | {POLICY}:
                 self._call(_OPERATOR, "DELETE", f"policies/{policy['name']}")
