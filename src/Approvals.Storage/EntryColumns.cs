@@ -45,7 +45,7 @@ internal static class EntryColumns
         .With("cause", Text, (pending, _) => pending.State!.Cause)
         .With("state", Text, (pending, _) => pending.State!.State);
 
-    /// <summary>Shows that this version wrote the state. Without it, a trigger adds the request to <see cref="OutdatedRequests"/>.</summary>
+    /// <summary>Shows that this version wrote the state. Otherwise, a trigger adds it to <see cref="OutdatedRequests"/>.</summary>
     public static IRowColumns<PendingEntry> WrittenVersion(this IRowColumns<PendingEntry> entries) => entries
         .With("written_version", Integer, (pending, _) => pending.Entry.After.Version);
 

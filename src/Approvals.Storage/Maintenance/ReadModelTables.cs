@@ -40,7 +40,8 @@ internal sealed class ReadModelTables
     public static ReadModelTables All(SqlDialect dialect) => new(dialect, AllTables);
 
     /// <summary>Leaves the search index to <see cref="SearchRebuild"/>.</summary>
-    public static ReadModelTables WithoutWords(SqlDialect dialect) => new(dialect, [.. AllTables.Where(table => table != EntryTable.Words)]);
+    public static ReadModelTables WithoutWords(SqlDialect dialect) =>
+        new(dialect, [.. AllTables.Where(table => table != EntryTable.Words)]);
 
     /// <returns>The tables whose rows are not those of the entry, for each entry that has any.</returns>
     public async Task<ILookup<PendingEntry, EntryTable>> CompareAsync(
@@ -51,7 +52,8 @@ internal sealed class ReadModelTables
         foreach (var table in tables)
         {
             var rows = await connection.QueryAsync(
-                $"{QueryOf(table)} {dialect.In("@ids")}", new { ids }, row => (Id: row.GetGuid(0), Values: ValuesOf(row)), cancellationToken);
+                $"{QueryOf(table)} {dialect.In("@ids")}", new { ids }, row => (Id: row.GetGuid(0), Values: ValuesOf(row)),
+                cancellationToken);
             var stored = rows.ToLookup(row => row.Id, row => row.Values);
             found.AddRange(
                 from pending in entries
@@ -84,7 +86,8 @@ internal sealed class ReadModelTables
         }
         else if (HasRows(table))
         {
-            await connection.ExecuteAsync($"DELETE FROM {table.Name} WHERE approval_id {dialect.In("@ids")}", new { ids }, cancellationToken);
+            await connection.ExecuteAsync(
+                $"DELETE FROM {table.Name} WHERE approval_id {dialect.In("@ids")}", new { ids }, cancellationToken);
             await InsertAsync(connection, table, entries, "", cancellationToken);
         }
         else if (table == EntryTable.Words)
@@ -101,9 +104,11 @@ internal sealed class ReadModelTables
     }
 
     /// <summary>Sends all rows in one statement, because PostgreSQL is reached over a network.</summary>
-    private Task<int> InsertAsync(DbConnection connection, EntryTable table, PendingEntry[] entries, string onConflict, CancellationToken token)
+    private Task<int> InsertAsync(
+        DbConnection connection, EntryTable table, PendingEntry[] entries, string onConflict, CancellationToken token)
     {
-        var rows = entries.SelectMany(table.RowsOf).Select(row => table.Columns.Zip(row.Select(ForJson), KeyValuePair.Create).ToDictionary());
+        var rows = entries.SelectMany(table.RowsOf)
+            .Select(row => table.Columns.Zip(row.Select(ForJson), KeyValuePair.Create).ToDictionary());
         var source = dialect.Either(
             $"""
             SELECT {string.Join(", ", table.Columns.Select(column => column == "tags" ? "CAST(tags #>> '{}' AS jsonb)" : column))}
@@ -111,7 +116,8 @@ internal sealed class ReadModelTables
             """,
             $"SELECT {string.Join(", ", table.Columns.Select(column => $"value ->> '{column}'"))} FROM json_each(@rows) WHERE true");
         return connection.ExecuteAsync(
-            $"INSERT INTO {table.Name} ({string.Join(", ", table.Columns)}) {source} {onConflict}", new { rows = dialect.Json(rows) }, token);
+            $"INSERT INTO {table.Name} ({string.Join(", ", table.Columns)}) {source} {onConflict}",
+            new { rows = dialect.Json(rows) }, token);
     }
 
     private static object?[] ValuesOf(DbDataReader row) =>
@@ -182,5 +188,6 @@ internal sealed class ReadModelTables
         ? JsonSerializer.Serialize(state with { RecentCommands = null }, Json.ApprovalSnapshot)
         : text;
 
-    private static string Again<T>(string text, JsonTypeInfo<T> type) => JsonSerializer.Serialize(JsonSerializer.Deserialize(text, type)!, type);
+    private static string Again<T>(string text, JsonTypeInfo<T> type) =>
+        JsonSerializer.Serialize(JsonSerializer.Deserialize(text, type)!, type);
 }

@@ -18,7 +18,7 @@ internal sealed record StateBatch(
 {
     public const int MaxRequests = 200;
 
-    /// <summary>A batch ends after this many bytes of requests, because their journal and both copies of their rows are in memory.</summary>
+    /// <summary>A batch ends after this many bytes of requests, because their journal and their rows are all in memory.</summary>
     private const int MaxBytes = 4_000_000;
 
     /// <summary>The requests that need a write.</summary>

@@ -47,8 +47,9 @@ internal sealed class StateRebuild(SqlDatabase database, IOlderVersions olderVer
     }
 
     /// <summary>An older schema lacks the tables. On a newer one, this version's state is the outdated one.</summary>
-    private async Task<bool> HasOwnSchemaAsync(CancellationToken cancellationToken) => schemaVersion == await Pool.QuerySingleOrDefaultAsync(
-        "SELECT version FROM schema_migrations ORDER BY version DESC LIMIT 1", null, row => row.GetInt32(0), cancellationToken);
+    private async Task<bool> HasOwnSchemaAsync(CancellationToken cancellationToken) =>
+        schemaVersion == await Pool.QuerySingleOrDefaultAsync(
+            "SELECT version FROM schema_migrations ORDER BY version DESC LIMIT 1", null, row => row.GetInt32(0), cancellationToken);
 
     private async Task<RebuildStep> CountAsync(CancellationToken cancellationToken)
     {
@@ -125,7 +126,8 @@ internal sealed class StateRebuild(SqlDatabase database, IOlderVersions olderVer
 
     private Task<Pass?> ReadPassAsync(CancellationToken cancellationToken) => Pool.QuerySingleOrDefaultAsync(
         "SELECT after_id, last_id, done, total FROM state_rebuild ORDER BY last_id",
-        null, row => new Pass(row.GetGuid(0), row.GetGuid(1), row.GetInt64(2), row.IsDBNull(3) ? null : row.GetInt64(3)), cancellationToken);
+        null, row => new Pass(row.GetGuid(0), row.GetGuid(1), row.GetInt64(2), row.IsDBNull(3) ? null : row.GetInt64(3)),
+        cancellationToken);
 
     private sealed record Pass(Guid AfterId, Guid LastId, long Done, long? Total);
 }

@@ -134,7 +134,8 @@ public abstract class StateRebuildContract : JournalContract
 
     [Theory]
     [InlineData("UPDATE approval_audit_log SET payload = replace(payload, 'Checked', 'Forged')", "The payload of version 2 was modified.")]
-    [InlineData("DELETE FROM approval_audit_log WHERE version = 2", "The hash chain does not end at the approval's current version and hash.")]
+    [InlineData(
+        "DELETE FROM approval_audit_log WHERE version = 2", "The hash chain does not end at the approval's current version and hash.")]
     [InlineData("DELETE FROM approval_audit_log", "The audit log has no entries for this request.")]
     public async Task Request_whose_chain_does_not_verify_keeps_its_state_and_is_reported(string damage, string fault)
     {
