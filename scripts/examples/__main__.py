@@ -95,6 +95,7 @@ def _check_previous_manual(totals: Counter[str]) -> None:
         changelog = Manual().read("CHANGELOG.md")
         previous_manual.check_exemptions(exemptions, changelog)
         totals["settings known"] = previous_manual.check_settings()
+        previous_manual.check_still_documented()
     except ExampleError as error:
         sys.exit(f"FAILED {error}")
     totals["examples exempt"] = len(exemptions)

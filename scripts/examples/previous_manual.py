@@ -97,9 +97,27 @@ def lines_not_run() -> dict[str, list[int]]:
             continue
         run = [command.line for command in release.COMMANDS.get(page, [])]
         for example in _with_output(_blocks_of(page)):
-            if example.line not in run:
+            if example.line not in run and not _is_exempt(page, example):
                 pages.setdefault(page, []).append(example.line)
     return pages
+
+
+def check_still_documented() -> None:
+    """An example that cannot run here must be unchanged in today's manual, so
+    that changing or removing it takes an upgrade step."""
+    files = git("ls-files", "*.md").splitlines()
+    current = {
+        block.code
+        for page in files
+        for block in read_blocks(Manual().read(page))
+    }
+    for page, lines in lines_not_run().items():
+        for block in _blocks_of(page):
+            if block.line in lines and block.code not in current:
+                raise ExampleError(
+                    f"{page}:{block.line} is not in today's manual. Run it"
+                    " as a Command, or exempt it with an upgrade step."
+                )
 
 
 def _commands_of(page: str) -> list[Example]:

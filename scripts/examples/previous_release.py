@@ -25,7 +25,12 @@ class Command(NamedTuple):
     compares_output: bool = False
 
 
-EXEMPTIONS: list[Exemption] = []
+EXEMPTIONS = [
+    Exemption(
+        "docs/operate/upgrade.md", 200,
+        "`db migrate --to` returns only to 0.7.0",
+    ),
+]
 
 # Each of these pages begins with an approved request, whose ID replaces this.
 SAMPLE_ID = "01a2e19c-67f1-702e-8cd4-eb895d53cf63"
