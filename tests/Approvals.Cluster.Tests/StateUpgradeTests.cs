@@ -45,7 +45,7 @@ public sealed class StateUpgradeTests
         (await Ci.PostAsync(site.Node.Client, path + "/comments", new { text = "Ready." })).Status.ShouldBe(201);
         await site.StopAsync();
 
-        (await site.RunAsync("approvals-server rebuild --check")).ShouldContain("The request state is still being rebuilt");
+        (await site.RunAsync("approvals-server rebuild --check")).ShouldEndWith("1 written by an older version and skipped\n");
         await site.StartAsync();
 
         (await Ann.DeleteAsync(site.Node.Client, path + "/delegate")).Status.ShouldBe(403);

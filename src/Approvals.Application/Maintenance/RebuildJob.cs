@@ -59,7 +59,7 @@ public sealed class RebuildJob(
             await Task.Delay(pause, time, cancellationToken);
         }
 
-        log.LogInformation("The {Name} is complete", first.Name);
+        log.LogInformation("The rebuild of the {Name} has ended", first.Name);
     }
 
     private void LogProgress(PendingRebuild pending)

@@ -78,9 +78,7 @@ public static class ReadModel
             var batch = await read(start);
             foreach (var difference in batch.Differences)
                 report(difference);
-            total = new ReadModelResult(
-                total.Approvals + batch.Approvals, total.Different + batch.Differences.Count, total.Erased + batch.Erased,
-                total.Unverified + batch.Unverified);
+            total = total.Add(batch.Counts);
             after = batch.Last;
             progress(total.Approvals, "approvals compared");
         }
@@ -110,11 +108,12 @@ public static class ReadModel
 
         var unverified = differences.Count;
         Guid[] verified = [.. chains.Select(chain => chain.ApprovalId).Except(differences.Select(found => found.ApprovalId))];
+        var outdated = isCheck ? await RemoveOutdatedAsync(connection, dialect, entries, cancellationToken) : 0;
         var found = isCheck
             ? await CheckAsync(connection, dialect, entries, cancellationToken)
             : await ReplaceAsync(connection, dialect, entries, verified, cancellationToken);
         differences.AddRange(found.Select(tables => new ReadModelDifference(tables.Key.Entry.Id, [.. tables.Select(table => table.Name)])));
-        return new Batch(chains.Count, differences, erased, unverified, last);
+        return new Batch(differences, new ReadModelResult(chains.Count, differences.Count, erased, unverified, outdated), last);
     }
 
     /// <summary>The stored version and hash are not required to match, because they are among the values that a rebuild repairs.</summary>
@@ -127,18 +126,26 @@ public static class ReadModel
         return isLost ? new Derivation(null, "The request was erased, and its state is missing.") : derivation;
     }
 
-    /// <summary>Leaves out what a background rebuild has yet to write, because that is not a fault.</summary>
-    private static async Task<ILookup<PendingEntry, EntryTable>> CheckAsync(
+    /// <summary>Removes the entries that the background rebuild has yet to write, because their differences are not faults.</summary>
+    /// <returns>The number of removed entries.</returns>
+    private static async Task<int> RemoveOutdatedAsync(
         DbConnection connection, SqlDialect dialect, List<PendingEntry> entries, CancellationToken cancellationToken)
     {
-        var outdated = await connection.QueryAsync(
+        var heads = await connection.QueryAsync(
             $"SELECT r.head_hash FROM approval_requests r WHERE r.id {dialect.In("@ids")} AND {OutdatedRequests.Condition}",
             new { ids = entries.Select(pending => pending.Entry.Id).ToArray() }, row => row.GetString(0), cancellationToken);
         // The background rebuild does not repair a request that is at another point of its hash chain.
-        var checkable = entries.ExceptBy(outdated, pending => pending.Entry.After.HeadHash, StringComparer.Ordinal).ToList();
+        var repairable = heads.ToHashSet(StringComparer.Ordinal);
+        return entries.RemoveAll(pending => repairable.Contains(pending.Entry.After.HeadHash));
+    }
+
+    /// <summary>Leaves out the search index while it is being rebuilt.</summary>
+    private static async Task<ILookup<PendingEntry, EntryTable>> CheckAsync(
+        DbConnection connection, SqlDialect dialect, List<PendingEntry> entries, CancellationToken cancellationToken)
+    {
         var lacksWords = await SearchIndexState.IsIncompleteAsync(connection, cancellationToken);
         var tables = lacksWords ? ReadModelTables.WithoutWords(dialect) : ReadModelTables.All(dialect);
-        return await tables.CompareAsync(connection, checkable, cancellationToken);
+        return await tables.CompareAsync(connection, entries, cancellationToken);
     }
 
     private static async Task<ILookup<PendingEntry, EntryTable>> ReplaceAsync(
@@ -152,5 +159,5 @@ public static class ReadModel
     }
 
     /// <param name="Last">After which the next batch begins; null for the last batch.</param>
-    private sealed record Batch(int Approvals, IReadOnlyList<ReadModelDifference> Differences, int Erased, int Unverified, Guid? Last);
+    private sealed record Batch(IReadOnlyList<ReadModelDifference> Differences, ReadModelResult Counts, Guid? Last);
 }

@@ -2,7 +2,6 @@ using System.Data.Common;
 using System.Text.Json;
 using Approvals.Application.Journal;
 using Approvals.Domain;
-using Approvals.Domain.Audit;
 using Approvals.Storage.Journal;
 
 namespace Approvals.Storage.Maintenance;
@@ -40,22 +39,22 @@ internal sealed record StateBatch(
         var chains = await JournalRows.ReadAsync(connection, dialect, ids, token);
         var entries = new List<PendingEntry>();
         var faults = new Dictionary<Guid, string>();
+        var wrongDecisions = new List<Guid>();
         foreach (var request in requests)
         {
-            var derivation = Derivation.Of(request.Id, [.. chains[request.Id]], request.Head).With(RecentCommandsIn(request.State));
-            if (derivation.Entry is { } entry)
-                entries.Add(new PendingEntry(entry, CancellationToken.None));
-            else if (derivation.Fault is { } fault)
+            var stored = TryRead(request.State);
+            var derivation = Derivation.Of(request.Id, [.. chains[request.Id]], request.Head).With(stored?.RecentCommands ?? []);
+            if (derivation.Fault is { } fault)
                 faults[request.Id] = fault;
+            if (derivation.Entry is not { } entry)
+                continue;
+            entries.Add(new PendingEntry(entry, CancellationToken.None));
+            if (stored is null || !IsSame(stored.Decision, (entry.After as Approval.Decided)?.Decision))
+                wrongDecisions.Add(request.Id);
         }
 
         var different = await ReadModelTables.WithoutWords(dialect).CompareAsync(connection, entries, token);
-        var wrongDecisions =
-            from request in requests
-            join changed in different on request.Id equals changed.Key.Entry.Id
-            where ChainVerifier.DecisionFault(changed.Key.Entry.Rows, request.State) is not null
-            select request.Id;
-        return new StateBatch(ids, different, faults, [.. wrongDecisions]);
+        return new StateBatch(ids, different, faults, wrongDecisions);
     }
 
     /// <summary>Replaces the rows that differ, and records the faults. The transaction must have locked the requests.</summary>
@@ -82,17 +81,24 @@ internal sealed record StateBatch(
         return taken;
     }
 
-    private static IReadOnlyList<RecentCommand> RecentCommandsIn(string state)
+    private static ApprovalSnapshot? TryRead(string state)
     {
         try
         {
-            return JsonSerializer.Deserialize(state, DomainJson.Compact.ApprovalSnapshot)?.RecentCommands ?? [];
+            return JsonSerializer.Deserialize(state, DomainJson.Compact.ApprovalSnapshot);
         }
         catch (JsonException)
         {
-            // No command can have changed a state that cannot be read.
-            return [];
+            return null;
         }
+    }
+
+    /// <summary>Compares the parts of a decision that every version stores.</summary>
+    private static bool IsSame(StoredDecision? stored, Decision? derived)
+    {
+        if (stored is null || derived is null)
+            return stored is null && derived is null;
+        return stored.Outcome == derived.Outcome && stored.Cause == derived.Cause && (stored.By ?? []).SequenceEqual(derived.By);
     }
 
     private sealed record Stored(Guid Id, (int Version, string Hash) Head, string State, int Bytes);

@@ -40,7 +40,7 @@ public abstract class StateRebuildContract : JournalContract
         ShouldBeSame((await Journal.LoadSettledAsync(approval.Id, default)).Approvals[approval.Id], approval);
         (await StoredStateAsync(approval)).ShouldNotContain("Checked", customMessage: "a load writes nothing");
         (await Status.PendingAsync(default)).ShouldBe([new PendingRebuild("request state", 0, 0)]);
-        (await CheckAsync()).Different.ShouldBe(0, "an older version's write is not tampering");
+        (await CheckAsync()).ShouldBe(new ReadModelResult(1, 0, 0, Outdated: 1), "an older version's write is not tampering");
 
         await Services.FinishRebuildsAsync();
 
@@ -119,6 +119,23 @@ public abstract class StateRebuildContract : JournalContract
         await Services.FinishRebuildsAsync();
 
         (await Database.QueryAsync("SELECT written_version FROM approval_requests"))[0][0].ShouldBeNull();
+    }
+
+    [Theory]
+    [InlineData("\"by\":[\"user:ann\"", "\"by\":[\"user:eve\"", true)]
+    [InlineData("\"cause\":\"votes\"", "\"cause\":\"override\"", true)]
+    [InlineData("Checked", "Dropped", false)]
+    public async Task Changed_decision_is_not_explained_by_an_older_version(string original, string changed, bool isWrongDecision)
+    {
+        var approval = await ApplyAsync(await VotedAsync(), Some.Approve(Some.Bob));
+        await Database.QueryAsync($"UPDATE approval_requests SET state = replace(state, '{original}', '{changed}')");
+        var database = Services.GetRequiredService<SqlDatabase>();
+
+        var batch = await database.SnapshotAsync(
+            connection => StateBatch.ReadAsync(connection, database.Dialect, "id = @Id", new { approval.Id }, "", default), default);
+
+        batch.Suspects.ShouldBe([approval.Id]);
+        batch.WrongDecisions.Contains(approval.Id).ShouldBe(isWrongDecision);
     }
 
     [Fact]

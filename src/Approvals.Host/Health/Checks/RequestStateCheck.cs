@@ -6,7 +6,7 @@ namespace Approvals.Host.Health.Checks;
 
 internal sealed class RequestStateCheck() : ServerCheck("request-state", "Request state", "requests")
 {
-    protected override string Remedy => "list the faults with 'audit verify'; after you have repaired them from a backup, run 'rebuild'";
+    protected override string Remedy => "list the faults with 'audit verify', and restore a backup in which the audit log verifies";
 
     public override CheckSchedule ScheduleFor(ServiceSettings settings) => CheckSchedule.Occasional;
 

@@ -26,18 +26,26 @@ internal static class RebuildCommand
             var result = await ReadModel.RunAsync(services, isCheck, Report, context.Progress.Report, cancellationToken);
             context.Progress.Clear();
             foreach (var pending in isCheck ? await services.GetRequiredService<IRebuildStatus>().PendingAsync(cancellationToken) : [])
-                await context.Output.WriteLineAsync($"The {pending.Name} is still being rebuilt and was not checked.");
-            await context.Output.WriteLineAsync(Summarize(result, isCheck));
+            {
+                await context.Output.WriteLineAsync(
+                    $"The {pending.Name} was not checked, because a running server has yet to rebuild it.");
+            }
+
+            await context.Output.WriteLineAsync(isCheck ? SummarizeCheck(result) : SummarizeRebuild(result));
             var remaining = isCheck ? result.Different : result.Unverified;
             return remaining > 0 ? ExitCodes.Different : ExitCodes.Ok;
         }));
         return command;
     }
 
-    private static string Summarize(ReadModelResult result, bool isCheck)
+    private static string SummarizeCheck(ReadModelResult result)
     {
-        if (isCheck)
-            return $"{result.Approvals} approvals, {result.Different} different, {result.Erased} erased and skipped";
+        var summary = $"{result.Approvals} approvals, {result.Different} different, {result.Erased} erased and skipped";
+        return result.Outdated == 0 ? summary : $"{summary}, {result.Outdated} written by an older version and skipped";
+    }
+
+    private static string SummarizeRebuild(ReadModelResult result)
+    {
         var summary = $"{result.Approvals} approvals, {result.Different - result.Unverified} rebuilt, {result.Erased} erased and skipped";
         return result.Unverified == 0 ? summary : $"{summary}, {result.Unverified} not rebuilt because their audit log does not verify";
     }
