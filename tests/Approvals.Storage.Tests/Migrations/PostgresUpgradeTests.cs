@@ -52,7 +52,7 @@ public sealed class PostgresUpgradeTests : JournalContract
         var steps = await plan.ReadAsync(default);
         steps[0].Name.ShouldBe("replica identity of approval_search_version");
         steps.Where(step => step.IsRebuild).Select(step => step.Name)
-            .ShouldBe(["revocation index", "history index", "index layout", "search index"]);
+            .ShouldBe(["revocation index", "history index", "index layout", "request state", "search index"]);
 
         await Schema.PrepareAsync(default);
         await Services.FinishRebuildsAsync();
