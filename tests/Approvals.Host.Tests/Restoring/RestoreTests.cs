@@ -261,12 +261,11 @@ public sealed class RestoreTests
         var path = await AskAsync(server, new { title = "Deploy", concurrency = "production", approvers = (string[])["user:ann"] });
         await SendAsync(server, Ann, HttpMethod.Post, path + "/approve");
         await SendAsync(server, Root, HttpMethod.Post, path + "/start", new { claim = false });
-        await server.Site.SqlAsync("UPDATE approval_requests SET state = json_remove(state, '$.latestAttempt')");
+        await server.Site.SqlAsync("UPDATE approval_requests SET version = version, state = json_remove(state, '$.latestAttempt')");
         await server.StopAsync();
 
         (await server.RunAsync("audit", "verify")).ShouldContain(" 0 faults");
         (await server.RunAsync("rebuild", "--check")).ShouldContain(" 0 different");
-        await server.RunAsync("rebuild");
 
         await server.StartAsync();
         (await ReadAsync(server, path)).GetProperty("attempts").GetInt32().ShouldBe(1);
