@@ -50,6 +50,8 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output) : IDisposable
             + $"an answer), {content.Approvals.Count} approvals, {clients.Waiters.NotifiedCount} waiters notified");
         var run = new CheckedRun(history, content, DeadlineBounds.Generous);
         output.WriteLine(string.Join('\n', new OperationReport(run).Lines()));
+        var log = cluster.Nodes.SelectMany(node => node.Host.Output.Split('\n'));
+        output.WriteLine(string.Join('\n', log.Where(line => line.Contains("The database is unavailable", StringComparison.Ordinal))));
         Checker.Check(run).ShouldBeEmpty();
         cluster.Nodes.ShouldAllBe(node => node.Host.Starts == assemblies.Length + 1, "nodes restart only when they are replaced");
 

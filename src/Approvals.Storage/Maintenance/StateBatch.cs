@@ -20,6 +20,9 @@ internal sealed record StateBatch(
     /// <summary>A batch ends after this many bytes of requests, because their journal and their rows are all in memory.</summary>
     private const int MaxBytes = 4_000_000;
 
+    /// <summary>The stored state of each request at the time of the comparison.</summary>
+    private IReadOnlyList<ComparedState> States { get; init; } = [];
+
     /// <summary>The requests that need a write.</summary>
     public Guid[] Suspects => [.. Different.Select(found => found.Key.Entry.Id).Concat(Faults.Keys)];
 
@@ -54,7 +57,10 @@ internal sealed record StateBatch(
         }
 
         var different = await ReadModelTables.WithoutWords(dialect).CompareAsync(connection, entries, token);
-        return new StateBatch(ids, different, faults, wrongDecisions);
+        return new StateBatch(ids, different, faults, wrongDecisions)
+        {
+            States = requests.ConvertAll(request => new ComparedState(request.Id, request.State)),
+        };
     }
 
     /// <summary>Replaces the rows that differ, and records the faults. The transaction must have locked the requests.</summary>
@@ -64,6 +70,22 @@ internal sealed record StateBatch(
         await OutdatedRequests.RemoveAsync(connection, dialect, [.. Ids], cancellationToken);
         foreach (var (id, fault) in Faults)
             await OutdatedRequests.AddFaultAsync(connection, id, fault, cancellationToken);
+    }
+
+    /// <summary>
+    /// Ends the marks of the requests that did not differ, unless they were written since. It is one statement, so a slow node holds no
+    /// lock that commits wait for.
+    /// </summary>
+    /// <returns>The number of ended marks.</returns>
+    public Task<int> ConfirmUnchangedAsync(ISqlPool pool, SqlDialect dialect, CancellationToken cancellationToken)
+    {
+        var unchanged = $"""
+            SELECT r.id FROM {dialect.Rows("@compared", "compared", "id uuid, state text")}
+            JOIN approval_requests r ON r.id = compared.id AND r.state = compared.state {dialect.Lock("FOR SHARE OF r SKIP LOCKED")}
+            """;
+        return pool.ExecuteAsync(
+            $"DELETE FROM outdated_requests WHERE approval_id {dialect.InQuery(unchanged)}",
+            new { compared = RowsParameter.Of(States.ExceptBy(Suspects, state => state.Id).ToList()) }, cancellationToken);
     }
 
     private static List<Stored> WithinSizeLimit(IReadOnlyList<Stored> requests)
@@ -100,6 +122,8 @@ internal sealed record StateBatch(
             return stored is null && derived is null;
         return stored.Outcome == derived.Outcome && stored.Cause == derived.Cause && (stored.By ?? []).SequenceEqual(derived.By);
     }
+
+    private sealed record ComparedState(Guid Id, string State);
 
     private sealed record Stored(Guid Id, (int Version, string Hash) Head, string State, int Bytes);
 }

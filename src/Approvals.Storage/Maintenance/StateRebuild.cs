@@ -60,12 +60,9 @@ internal sealed class StateRebuild(SqlDatabase database, IOlderVersions olderVer
         return RebuildStep.Advanced;
     }
 
-    /// <summary>Most requests do not differ, so the comparison takes no lock, and only the position is written.</summary>
     private async Task<RebuildStep> ContinueAsync(Pass pass, CancellationToken cancellationToken)
     {
-        var batch = await Pool.SnapshotAsync(
-            connection => StateBatch.ReadAsync(connection, dialect, "id > @AfterId AND id <= @LastId", pass, "", cancellationToken),
-            cancellationToken);
+        var batch = await CompareAsync("id > @AfterId AND id <= @LastId", pass, cancellationToken);
         if (batch.Ids.Count == 0)
         {
             await Pool.ExecuteAsync("DELETE FROM state_rebuild WHERE after_id = @AfterId", pass, cancellationToken);
@@ -73,7 +70,7 @@ internal sealed class StateRebuild(SqlDatabase database, IOlderVersions olderVer
         }
 
         var suspects = batch.Suspects;
-        if (suspects.Length > 0 && await RepairAsync(suspects, cancellationToken) < suspects.Length)
+        if (await RepairAsync(suspects, cancellationToken) < suspects.Length)
             return RebuildStep.Busy;
         var moved = await Pool.ExecuteAsync(
             "UPDATE state_rebuild SET after_id = @next, done = done + @Count WHERE after_id = @AfterId",
@@ -86,17 +83,25 @@ internal sealed class StateRebuild(SqlDatabase database, IOlderVersions olderVer
         var marked = await ReadMarkedAsync(cancellationToken);
         if (marked.Length == 0)
             return RebuildStep.Complete;
-        var repaired = await RepairAsync(marked, cancellationToken);
-        // Such a node can write faster than this catches up, and each batch delays its commits.
+        var batch = await CompareAsync($"id {dialect.In("@marked")}", new { marked }, cancellationToken);
+        var confirmed = await batch.ConfirmUnchangedAsync(Pool, dialect, cancellationToken);
+        var repaired = await RepairAsync(batch.Suspects, cancellationToken);
+        // Such a node can write faster than this catches up.
         if (await olderVersions.IsOneRunningAsync(cancellationToken))
             return RebuildStep.WaitsForOlderNodes;
-        return repaired == 0 ? RebuildStep.Busy : RebuildStep.Advanced;
+        return confirmed + repaired == 0 ? RebuildStep.Busy : RebuildStep.Advanced;
     }
+
+    /// <summary>Most requests do not differ, so the comparison takes no lock.</summary>
+    private Task<StateBatch> CompareAsync(string condition, object values, CancellationToken cancellationToken) => Pool.SnapshotAsync(
+        connection => StateBatch.ReadAsync(connection, dialect, condition, values, "", cancellationToken), cancellationToken);
 
     /// <summary>Skips the requests that a commit has locked, so that it cannot cause a deadlock.</summary>
     /// <returns>The number of requests that were handled.</returns>
     private async Task<int> RepairAsync(Guid[] ids, CancellationToken cancellationToken)
     {
+        if (ids.Length == 0)
+            return 0;
         var batch = await Pool.TransactionAsync(
             async connection =>
             {

@@ -63,6 +63,23 @@ public abstract class StateRebuildContract : JournalContract
     }
 
     [Fact]
+    public async Task Mark_of_an_unchanged_request_ends_unless_an_older_version_writes_it_after_the_comparison()
+    {
+        var quiet = await VotedAsync();
+        var busy = await VotedAsync();
+        await Database.QueryAsync("UPDATE approval_requests SET version = version, state = state || ' '");
+        var database = Services.GetRequiredService<SqlDatabase>();
+        var batch = await database.SnapshotAsync(
+            connection => StateBatch.ReadAsync(connection, database.Dialect, "true", new { }, "", default), default);
+        await RewriteAsOlderVersionAsync(busy);
+
+        (await batch.ConfirmUnchangedAsync(database.Deliveries, database.Dialect, default)).ShouldBe(1);
+
+        (await Database.CountAsync("outdated_requests", quiet.Id)).ShouldBe(0);
+        (await Database.CountAsync("outdated_requests", busy.Id)).ShouldBe(1);
+    }
+
+    [Fact]
     public async Task Derived_state_still_recognizes_a_retried_command()
     {
         var entry = CommandSteps.Next(await VotedAsync(), await NowAsync(), Some.Comment(Some.Bob, "Why now?"));
