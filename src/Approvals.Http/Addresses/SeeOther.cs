@@ -4,6 +4,8 @@ namespace Approvals.Http.Addresses;
 /// <param name="path">From the service's own root.</param>
 public sealed class SeeOther(string path) : IResult
 {
+    public string Path => path;
+
     public Task ExecuteAsync(HttpContext httpContext)
     {
         httpContext.Response.StatusCode = StatusCodes.Status303SeeOther;

@@ -35,7 +35,7 @@ internal static class AgentListPages
         {
             First = page > 1 ? "/agents" : null,
             Next = agents.Count > page * PageSize ? $"/agents?page={page + 1}" : null,
-            IsStopped = context.Request.Query.ContainsKey("stopped"),
+            IsStopped = context.Request.Query.ContainsKey(FormResult.Parameter),
         });
     }
 }

@@ -12,7 +12,7 @@ internal static class ReviewPages
 {
     public static void MapReview(this RouteGroupBuilder pages)
     {
-        pages.MapGet("/approvals/{id}", Show);
+        pages.MapGet("/approvals/{id}", Show).WithCheckedResult();
         pages.MapGet("/approvals/{id}/review", ShowReviewView);
         pages.MapGet("/approvals/{id}/{action}", ShowQuestion);
         pages.MapChangeRequests();

@@ -39,6 +39,17 @@ document.addEventListener("click", ({ target }) => {
 document.addEventListener("submit", ({ target }) => {
   target.querySelector("[data-current-url]")?.setAttribute("value", location.pathname + location.search);
 });
+// A double click would send a form twice, and the browser would show only the second response, such as "This group already exists".
+// This listener is on the window, so it runs after those that send a form themselves.
+let lastSubmit = null;
+addEventListener("submit", (event) => {
+  if (event.defaultPrevented || event.target.method !== "post") return;
+  const source = event.submitter ?? event.target;
+  // A download or a stopped navigation leaves the page open, so the button works again after a moment.
+  if (lastSubmit?.source === source && event.timeStamp - lastSubmit.at < 2000) event.preventDefault();
+  else lastSubmit = { source, at: event.timeStamp };
+});
+addEventListener("pageshow", () => (lastSubmit = null));
 // A click outside an open menu closes it.
 document.addEventListener("click", (event) => {
   if (event.target.closest("dialog")) return;

@@ -1,8 +1,4 @@
-using System.Text.Json;
-using Approvals.Domain;
 using Approvals.Domain.Holds;
-using Approvals.Domain.Principals;
-using Approvals.Http.Binding;
 using Approvals.Web.Components;
 
 namespace Approvals.Web.Freezes;
@@ -14,9 +10,6 @@ public sealed record FreezeForm(string Reason, string Scope, IReadOnlyList<strin
     public const string All = "all";
     public const string Only = "only";
     public const string Except = "except";
-
-    /// <summary>The idempotency key, so that a form that is submitted twice starts one freeze.</summary>
-    public Guid Key { get; private init; } = Guid.NewGuid();
 
     /// <summary>Empty for all environments.</summary>
     public IReadOnlyList<string> Environments { get; private init; } = [];
@@ -32,7 +25,7 @@ public sealed record FreezeForm(string Reason, string Scope, IReadOnlyList<strin
 
     public static FreezeForm Read(IFormCollection form)
     {
-        var read = new FreezeForm(
+        return new FreezeForm(
             form["reason"].ToString().Trim(), form["scope"].FirstOrDefault() ?? All, [.. form["policies"].OfType<string>()],
             TypedTime.Read(form, "from"), TypedTime.Read(form, "until"))
         {
@@ -41,7 +34,6 @@ public sealed record FreezeForm(string Reason, string Scope, IReadOnlyList<strin
             IsWeekly = form["repeat"] == "weekly",
             Weekly = WeeklyFields.Read(form),
         };
-        return Guid.TryParseExact(form["key"], "D", out var key) ? read with { Key = key } : read;
     }
 
     /// <summary>The errors that <see cref="ToSpec"/> would hide, by field.</summary>
@@ -80,13 +72,6 @@ public sealed record FreezeForm(string Reason, string Scope, IReadOnlyList<strin
         TimeZone = Weekly.TimeZone,
         Weekly = [Weekly.ToSpec()],
     };
-
-    public IdempotencyKey KeyFor(Caller caller)
-    {
-        object spec = IsWeekly ? ToScheduleSpec() : ToSpec();
-        var digest = BodyReader.Hash(JsonSerializer.SerializeToElement(spec));
-        return IdempotencyKeyHeader.Scope($"{Key} {digest}", caller, "web freezes", digest);
-    }
 
     private string[]? ServiceNames()
     {

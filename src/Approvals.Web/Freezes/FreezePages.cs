@@ -75,8 +75,13 @@ internal static class FreezePages
 
     private static async Task<(string Next, Refusal? Refusal)> StartAsync(HttpContext context, FreezeForm form, FreezeService freezes)
     {
-        var result = await freezes.StartAsync(form.ToSpec(), context.Person(), form.KeyFor(context.Person()), context.RequestAborted);
+        var spec = form.ToSpec();
+        var result = await new FormKey(context.Request.Form, context.Person(), "freeze", spec)
+            .SubmitAsync(key => freezes.StartAsync(spec, context.Person(), key, context.RequestAborted), IsOverAsync);
         return (Address, result.Refusal);
+
+        async Task<bool> IsOverAsync(FreezeResult started) => started is { Changed: false, Freeze: { } earlier }
+            && (await freezes.ListAsync(context.RequestAborted)).All(open => open.Id != earlier.Id);
     }
 
     /// <summary>Continues to the schedule's page, which shows its warnings.</summary>
@@ -84,8 +89,13 @@ internal static class FreezePages
         HttpContext context, FreezeForm form, FreezeScheduleService schedules)
     {
         var person = context.Person();
-        var (listed, refusal, _) = await schedules.CreateAsync(form.ToScheduleSpec(), person, form.KeyFor(person), context.RequestAborted);
+        var spec = form.ToScheduleSpec();
+        var (listed, refusal, _) = await new FormKey(context.Request.Form, person, "freeze schedule", spec)
+            .SubmitAsync(key => schedules.CreateAsync(spec, person, key, context.RequestAborted), IsRemovedAsync);
         return (listed is null ? Address : FreezeSchedulePages.PathOf(listed.Schedule.Id), refusal);
+
+        async Task<bool> IsRemovedAsync(ScheduleResult created) => created is { Changed: false, Listed.Schedule: { } earlier }
+            && (await schedules.ListAsync(person, context.RequestAborted)).All(kept => kept.Schedule.Id != earlier.Id);
     }
 
     private static async Task<IResult> ShowProblemAsync(FreezeForm form, Problem problem, NamedPolicyService policies)

@@ -16,7 +16,7 @@ internal static class AgentPages
     private static async Task<IResult> Stop(HttpContext context, string name, AgentStop agents) =>
         await agents.RunAsync(AgentRequest.Read(name), context.Person(), context.RequestAborted) switch
         {
-            { Stopped: not null } => new SeeOther(context.Request.Form["from"] == "agents" ? "/agents?stopped=true" : "/"),
+            { Stopped: not null } => new SeeOther(context.Request.Form["from"] == "agents" ? "/agents?done=stopped" : "/"),
             { IsForbidden: true } => throw new ProblemException(AgentRequest.Forbidden),
             _ => Page.Of<ErrorPage>(ErrorModel.Unknown, StatusCodes.Status404NotFound),
         };

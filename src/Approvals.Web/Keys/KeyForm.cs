@@ -7,8 +7,7 @@ using Approvals.Web.Components;
 namespace Approvals.Web.Keys;
 
 /// <summary>The fields for a new API key, as typed.</summary>
-/// <param name="Key">The idempotency key of the form: a form that is sent twice makes one key.</param>
-public sealed record KeyForm(string Key)
+public sealed record KeyForm
 {
     public string Name { get; init; } = "";
 
@@ -36,9 +35,6 @@ public sealed record KeyForm(string Key)
     /// <summary>The policy that binds the key; empty for none.</summary>
     public string Policy { get; init; } = "";
 
-    /// <summary>What the digest of the form covers.</summary>
-    public string Text => string.Join('\n', Name, string.Join(',', Roles), Groups, Days, Owner, Run, Host, Questions, Calls) + (Policy.Length == 0 ? "" : '\n' + Policy);
-
     /// <summary>Null if the key does not expire.</summary>
     public int? LifetimeDays =>
         int.TryParse(Days, NumberStyles.None, CultureInfo.InvariantCulture, out var days) && days <= 3650 ? days : null;
@@ -46,10 +42,10 @@ public sealed record KeyForm(string Key)
     /// <summary>The choices for <see cref="Days"/>.</summary>
     public static IReadOnlyList<(string Days, string Text)> Lifetimes { get; } = [("30", "30 days"), ("90", "90 days"), ("365", "1 year"), ("", "No expiration")];
 
-    public static KeyForm Empty => new(Guid.NewGuid().ToString("N")) { Roles = ["requester"], Days = KeyDefaults.Days };
+    public static KeyForm Empty => new() { Roles = ["requester"], Days = KeyDefaults.Days };
 
     public static KeyForm Read(IFormCollection form) =>
-        new(form["key"].ToString())
+        new()
         {
             Name = form["name"].ToString().Trim(),
             Roles = [.. form["roles"].OfType<string>()],

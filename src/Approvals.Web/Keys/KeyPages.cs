@@ -1,8 +1,6 @@
-using System.Text.Json;
 using Approvals.Api.Keys;
 using Approvals.Application.Keys;
 using Approvals.Application.NamedPolicies;
-using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Http.Addresses;
@@ -46,7 +44,7 @@ internal static class KeyPages
     }
 
     private static async Task<IResult> Show(HttpContext context, IApiKeyStore store, TimeProvider time) =>
-        Page.Of<KeysPage>(await ReadAsync(context, store, time) with { IsRevoked = context.Request.Query.ContainsKey("revoked") });
+        Page.Of<KeysPage>(await ReadAsync(context, store, time) with { IsRevoked = context.Request.Query.ContainsKey(FormResult.Parameter) });
 
     private static async Task<IResult> ShowForm(HttpContext context) =>
         ForOperators(context) ?? Page.Of<NewKeyPage>(await ReadFormAsync(context, KeyForm.Empty));
@@ -76,7 +74,9 @@ internal static class KeyPages
         CreatedApiKey? made;
         try
         {
-            made = await keys.CreateAsync(spec, context.Person(), IdempotencyKeyOf(form, context.Person()), context.RequestAborted);
+            // The form is compared as typed, because the key's expiry is counted from the moment at which the form arrives.
+            made = await new FormKey(context.Request.Form, context.Person(), "API key", form)
+                .SubmitAsync(key => keys.CreateAsync(spec, context.Person(), key, context.RequestAborted), IsRevokedAsync);
         }
         catch (BindingConflictException conflict)
         {
@@ -89,6 +89,9 @@ internal static class KeyPages
             await policies.CompleteAsync(saved.ToPolicy(), context.Person(), context.RequestAborted);
         return await ShowCreatedAsync(context, made, await WarningsAsync(context, form));
 
+        async Task<bool> IsRevokedAsync(CreatedApiKey? created) =>
+            created is { Secret: null } && (await store.LiveAsync([created.Key.Id], context.RequestAborted)).Count == 0;
+
         async Task<IResult> RefuseAsync(string advice, int status) => Page.Of<NewKeyPage>(
             await ReadFormAsync(context, form) with { Fault = $"The key wasn't created. {advice}", Errors = errors.ToErrors() }, status);
     }
@@ -98,7 +101,7 @@ internal static class KeyPages
         if (ForOperators(context) is { } refusal)
             return refusal;
         return Guid.TryParseExact(id, "D", out var key) && await keys.RevokeAsync(key, context.Person(), context.RequestAborted)
-            ? new SeeOther(Address + "?revoked=true")
+            ? new SeeOther(Address + "?done=revoked")
             : Page.Of<ErrorPage>(ErrorModel.Unknown, StatusCodes.Status404NotFound);
     }
 
@@ -146,11 +149,6 @@ internal static class KeyPages
 
         return messages;
     }
-
-    /// <summary>The time of expiry is not part of the digest, because it is counted from the moment at which the form arrives.</summary>
-    private static IdempotencyKey? IdempotencyKeyOf(KeyForm form, Caller caller) => form.Key.Length is 0 or > IdempotencyKeyHeader.MaxLength
-        ? null
-        : IdempotencyKeyHeader.Scope(form.Key, caller, "web keys", BodyReader.Hash(JsonSerializer.SerializeToElement(form.Text)));
 
     private static IResult? ForOperators(HttpContext context) =>
         context.Person().Is(Roles.Operator) ? null : Page.Of<ErrorPage>(ErrorModel.NotAllowed("operator"), StatusCodes.Status403Forbidden);

@@ -8,7 +8,7 @@ internal static class PageHeaders
 {
     private static readonly object Secret = new();
 
-    /// <summary>For a page that contains a secret, which nobody should find in the browser later.</summary>
+    /// <summary>For a page that Back must not show again, because it contains a secret or the result of a form.</summary>
     public static void KeepOutOfCaches(this HttpContext context) => context.Items[Secret] = true;
 
     public static async ValueTask<object?> AddAsync(EndpointFilterInvocationContext invocation, EndpointFilterDelegate next)

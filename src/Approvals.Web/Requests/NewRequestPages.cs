@@ -69,8 +69,8 @@ internal static class NewRequestPages
             return refusal is null ? Page.Of<NewRequestPage>(model with { Preview = preview, Banner = banner }) : Refuse(model, refusal);
         }
 
-        var command = new CreateApprovalCommand(caller, form.ToDraft()) { Key = IdempotencyKeyHeader.Scope(form.Key + form.Digest, caller, "web requests", form.Digest), Quota = new CreateQuota() };
-        var result = await creates.HandleAsync(command, context.RequestAborted);
+        var command = new CreateApprovalCommand(caller, form.ToDraft()) { Quota = new CreateQuota() };
+        var result = await creates.SubmitAsync(command, new FormKey(fields, caller, "request", form.Digest), context.RequestAborted);
         return result.Refusal is null
             ? new SeeOther($"/approvals/{result.Approval!.Id}{MyRequestsPages.Back}")
             : Refuse(model, result.Refusal);

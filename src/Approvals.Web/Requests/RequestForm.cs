@@ -18,9 +18,6 @@ namespace Approvals.Web.Requests;
 /// <param name="Values">The values of the policy's form, by input name.</param>
 public sealed record RequestForm(NamedPolicy Policy, string Title, string Description, IReadOnlyDictionary<string, string?> Values)
 {
-    /// <summary>The idempotency key, so that a form that is submitted twice creates one request.</summary>
-    public string Key { get; init; } = Guid.NewGuid().ToString("N");
-
     /// <summary>The request that this one repeats. Its approvers are shown why that one was rejected.</summary>
     public Guid? Previous { get; init; }
 
@@ -66,13 +63,12 @@ public sealed record RequestForm(NamedPolicy Policy, string Title, string Descri
         var fields = policy.FormFields();
         var values = fields.ToDictionary(field => field.Name, field => (string?)form[InputField.NameOf(field, fields)].ToString().Trim(), StringComparer.Ordinal);
         var read = new RequestForm(policy, form["title"].ToString().Trim(), form["description"].ToString().ReplaceLineEndings("\n").Trim(), values);
-        read = read with
+        return read with
         {
             Start = TypedTime.Read(form, "notBefore"),
             Previous = Guid.TryParseExact(form["previous"], "D", out var previous) ? previous : null,
             Meanings = fields.ToDictionary(field => field.Name, field => (string?)form[read.MeaningNameOf(field)], StringComparer.Ordinal),
         };
-        return Guid.TryParseExact(form["key"], "N", out _) ? read with { Key = form["key"]! } : read;
     }
 
     /// <returns>Messages by field, such as <c>inputs.NAME</c>.</returns>

@@ -57,26 +57,10 @@ public sealed record ActionText(string Key, string Button, string After)
 
     public static ActionText? Find(string? key) => All.FirstOrDefault(action => action.Key == key);
 
-    /// <summary>
-    /// The message after the action that the address names. Null when the state of the approval contradicts that action, because anybody can write an
-    /// address.
-    /// </summary>
+    /// <summary>The message after the action that the URL names. Null unless the effect of that action still holds.</summary>
     public static ReviewModel.Outcome? MessageAfter(string? key, Approval approval, Caller self)
     {
-        var isTrue = key switch
-        {
-            "approve" or "allow" => approval.OwnVoteOf(self)?.Verdict == Verdict.Approve,
-            "reject" => approval.OwnVoteOf(self)?.Verdict == Verdict.Reject,
-            "retract" => approval.HasRetracted(self),
-            "delegate" => approval.OwnDelegationFrom(self) is { ReplacedBy: null },
-            "end-allowance" => approval is Approval.Decided { Allowance.Ended: not null },
-            "revoke-approval" => approval is Approval.Decided { Revocation: not null },
-            "exempt" => approval.Exemptions.Count > 0,
-            "release" => approval is Approval.Decided { Group: not null } && approval.RunToReleaseAt(approval.UpdatedAt) is null,
-            "cancel" or "override" => approval is Approval.Decided,
-            _ => true,
-        };
-        if (!isTrue || Find(key) is not { } action)
+        if (Find(key) is not { } action || !action.HoldsIn(approval, self))
             return null;
         var requestedChanges = key == "reject" && ChangeSummary.Of(approval)?.Vote == approval.OwnVoteOf(self);
         return new ReviewModel.Outcome(requestedChanges ? ChangeSummary.Title : action.After, IsFault: false)
@@ -84,6 +68,31 @@ public sealed record ActionText(string Key, string Button, string After)
             IsVote = action.IsVote,
             IsNegative = action.IsNegative,
             IsStatedOnPage = approval is Approval.Decided && (action.IsVote || action.IsNegative),
+        };
+    }
+
+    private bool HoldsIn(Approval approval, Caller self)
+    {
+        var decided = approval as Approval.Decided;
+        var isRevoked = decided?.Revocation is not null;
+        var verdict = approval.OwnVoteOf(self)?.Verdict;
+        return Key switch
+        {
+            "approve" or "allow" => verdict == Verdict.Approve && !isRevoked,
+            "reject" => verdict == Verdict.Reject,
+            "retract" => verdict is null && approval.HasRetracted(self),
+            "delegate" => approval.OwnDelegationFrom(self) is { ReplacedBy: null },
+            "revoke" => approval is Approval.Pending && approval.OwnDelegationFrom(self) is null,
+            "replace" => approval.Delegations.Any(delegation => delegation.ReplacedBy is not null),
+            "remind" => approval.NudgedAt is not null,
+            "comment" => decided is not { Erased: true },
+            "end-allowance" => decided?.Allowance?.Ended is not null,
+            "revoke-approval" => isRevoked,
+            "exempt" => approval.Exemptions.Count > 0,
+            "release" => decided?.Group is not null && approval.RunToReleaseAt(approval.UpdatedAt) is null,
+            "cancel" => decided?.Decision.Cause == Cause.Cancel,
+            "override" => decided?.Decision.Cause == Cause.Override && !isRevoked,
+            _ => false,
         };
     }
 }

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json;
 using Approvals.Api.Allowances;
 using Approvals.Api.Comments;
 using Approvals.Api.Delegations;
@@ -14,13 +13,14 @@ using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Http.Binding;
 using Approvals.Web.Components;
+using Approvals.Web.Guards;
 
 namespace Approvals.Web.Review;
 
 /// <summary>Reads a posted form as a command. The request bodies of the API validate the fields, so that pages and API have the same rules.</summary>
 public sealed class ReviewForm(IFormCollection form)
 {
-    private static readonly string[] Kept = ["comment", "reason", "from", "to", "text", "outcome", "key", "uses"];
+    private static readonly string[] Kept = ["comment", "reason", "from", "to", "text", "outcome", "uses"];
 
     public bool IsConfirmed => form["confirmed"] == "yes";
 
@@ -63,7 +63,7 @@ public sealed class ReviewForm(IFormCollection form)
             "revoke" => new ApprovalCommand.RevokeDelegation(caller),
             _ => new ApprovalCommand.Remind(caller),
         };
-        return command is null ? null : command with { Revision = Revision, Key = KeyOf(action, caller) };
+        return command is null ? null : command with { Revision = Revision, Key = KeyOf(command) };
     }
 
     /// <summary>The desk has one field for both verdicts, so its comment is the reason of a rejection.</summary>
@@ -93,13 +93,7 @@ public sealed class ReviewForm(IFormCollection form)
     private AllowanceBody Allowance(Approval approval) =>
         new(int.TryParse(form["uses"], NumberStyles.None, CultureInfo.InvariantCulture, out var uses) ? uses : null, approval.Request.Allowance?.ForMs);
 
-    private IdempotencyKey? KeyOf(ActionText action, Caller caller)
-    {
-        if (form["key"].ToString() is not { Length: > 0 and <= IdempotencyKeyHeader.MaxLength } key)
-            return null;
-        var body = string.Join('\n', Typed.Where(part => part.Key != "key").OrderBy(part => part.Key, StringComparer.Ordinal).Select(part => $"{part.Key}={part.Value}"));
-        var digest = BodyReader.Hash(JsonSerializer.SerializeToElement(body));
-        // After Back a browser shows the form with its old key. Another text in it is another command, and not a repeat with a wrong body.
-        return IdempotencyKeyHeader.Scope($"{key} {digest}", caller, "web " + action.Key, digest);
-    }
+    /// <summary>Only a comment needs a key, because repeating any other action changes nothing while its effect holds.</summary>
+    private IdempotencyKey? KeyOf(ApprovalCommand command) =>
+        command is ApprovalCommand.AddComment comment ? new FormKey(form, comment.Caller, "comment", comment.Text).First : null;
 }

@@ -15,6 +15,7 @@ using Approvals.Web.Accounts;
 using Approvals.Web.Errors;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
+using Approvals.Web.Requests;
 
 namespace Approvals.Web.Setup;
 
@@ -107,7 +108,8 @@ internal static class ChecklistPages
     /// <summary>The test is a real request, so it also exercises the buttons, and its page shows the result of each delivery.</summary>
     private static async Task<IResult> SendTestMessage(HttpContext context, CreateApprovalHandler creates, ChannelDirectory channels)
     {
-        var approver = (await BodyReader.ReadFormAsync(context))["approver"].ToString();
+        var form = await BodyReader.ReadFormAsync(context);
+        var approver = form["approver"].ToString();
         var draft = new CreateApprovalRequest
         {
             Title = "Test request",
@@ -124,7 +126,8 @@ internal static class ChecklistPages
         };
         // Users are not notified of their own actions, so the server is the requester.
         var server = new Caller(Invitations.Server, [], Roles.Requester);
-        var result = await creates.HandleAsync(new CreateApprovalCommand(server, draft), context.RequestAborted);
+        var key = new FormKey(form, context.Person(), "test request", approver);
+        var result = await creates.SubmitAsync(new CreateApprovalCommand(server, draft), key, context.RequestAborted);
         return result.Refusal is { } refusal ? Refuse("The test request wasn't sent", refusal) : new SeeOther($"/approvals/{result.Approval!.Id}");
     }
 

@@ -14,6 +14,12 @@ public static class CompanionCookies
         context.Response.Cookies.Append(session.Name + suffix, value, options);
     }
 
+    public static void Delete(HttpContext context, string suffix)
+    {
+        var session = SessionCookieOf(context);
+        context.Response.Cookies.Delete(session.Name + suffix, session.Build(context));
+    }
+
     public static string? Find(HttpContext context, string suffix) => context.Request.Cookies[SessionCookieOf(context).Name + suffix];
 
     private static CookieBuilder SessionCookieOf(HttpContext context) =>
