@@ -30,7 +30,7 @@ public static class Nearest
         word.StartsWith(name, StringComparison.OrdinalIgnoreCase) || word.EndsWith(name, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>The number of letters to add, remove, replace or swap with their neighbour.</summary>
-    private static int Distance(string a, string b)
+    public static int Distance(string a, string b)
     {
         var rows = new int[a.Length + 1, b.Length + 1];
         for (var i = 0; i <= a.Length; i++)

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Approvals.Common.Text;
 using Microsoft.Data.Sqlite;
 
 namespace Approvals.Web.Guide;
@@ -13,6 +14,8 @@ internal sealed partial class GuideIndex : IDisposable
     private const char Mark = '\u0001';
 
     private const int ExcerptWords = 32;
+
+    private static readonly string[] Endings = ["", "s", "es", "d", "ed", "ing"];
 
     private readonly SqliteConnection connection = new("Data Source=:memory:");
 
@@ -31,7 +34,7 @@ internal sealed partial class GuideIndex : IDisposable
             command.Parameters.AddWithValue("id", id);
             // The troubleshooting page has no single topic, so each question or symptom is the title of its answer.
             var topic = page.Name == "troubleshooting" ? section : page.Sections[0];
-            command.Parameters.AddWithValue("title", $"{page.Title} {topic.Heading}");
+            command.Parameters.AddWithValue("title", $"{page.Name} {page.Title} {topic.Heading}");
             command.Parameters.AddWithValue("heading", section.Heading);
             command.Parameters.AddWithValue("body", section.Text);
             // "timeout" must also find DefaultTimeout.
@@ -39,6 +42,13 @@ internal sealed partial class GuideIndex : IDisposable
             command.ExecuteNonQuery();
         }
 
+        // Stemming makes "allowance" the same as the common "allow", so a second index keeps the words as they are written.
+        command.CommandText = """
+            CREATE VIRTUAL TABLE written USING fts5(title, heading, body, content = '');
+            INSERT INTO written (rowid, title, heading, body) SELECT rowid, title, heading, body FROM sections;
+            CREATE VIRTUAL TABLE words USING fts5vocab(written, row);
+            """;
+        command.ExecuteNonQuery();
         transaction.Commit();
     }
 
@@ -49,6 +59,25 @@ internal sealed partial class GuideIndex : IDisposable
     /// <param name="column"><c>title</c> or <c>heading</c>; null for the whole section.</param>
     public List<int> Find(string term, string? column = null) =>
         Query("SELECT rowid FROM sections WHERE sections MATCH @query", column is null ? term : $"{column}:{term}", row => row.GetInt32(0));
+
+    /// <summary>The sections that contain a word as it is written, or with an ending such as -s or -ed.</summary>
+    /// <inheritdoc cref="Find" path="/param"/>
+    public List<int> FindWritten(string word, string? column = null)
+    {
+        var singular = word.EndsWith('s') ? word[..^1] : word;
+        var forms = $"({AnyOf(Endings.Select(ending => TermOf(singular + ending)))})";
+        var query = column is null ? forms : $"{column}:{forms}";
+        return Query("SELECT rowid FROM written WHERE written MATCH @query", query, row => row.GetInt32(0));
+    }
+
+    /// <summary>A word of the guide that is one typing error away from this word; null if there is none.</summary>
+    /// <remarks>A missing letter is the most frequent error, so longer words come first.</remarks>
+    public string? FindCorrection(string word)
+    {
+        const string Sql = "SELECT term FROM words WHERE abs(length(term) - length(@query)) <= 1 ORDER BY length(term) DESC, doc DESC";
+        var lower = word.ToLowerInvariant();
+        return Query(Sql, lower, row => row.GetString(0)).Find(known => Nearest.Distance(lower, known) == 1);
+    }
 
     /// <summary>The BM25 score of the text of each of these sections that contains any of the terms.</summary>
     /// <remarks>The numbers are the weights of the columns. FTS5 negates its scores.</remarks>

@@ -1,5 +1,3 @@
-using System.Collections.Frozen;
-
 namespace Approvals.Web.Guide;
 
 /// <summary>
@@ -11,7 +9,6 @@ public sealed class GuideSearch : IDisposable
     /// <summary>Longer queries are truncated, because searching needs no sign-in. In characters.</summary>
     public const int MaxQuery = 100;
 
-    private const int MaxWords = 7;
     private const int MaxHits = 15;
     private const int MaxHitsPerPage = 3;
 
@@ -21,9 +18,13 @@ public sealed class GuideSearch : IDisposable
     /// <summary>A shorter word is the prefix of too many others.</summary>
     private const int MinPrefixLength = 3;
 
+    /// <summary>A shorter word is one typing error away from too many others.</summary>
+    private const int MinCorrectedLength = 6;
+
     private const double TitleWeight = 1.2;
     private const double HeadingWeight = 1.5;
     private const double PhraseWeight = 2;
+    private const double WrittenWeight = 0.5;
 
     /// <summary>A task page with an example is a better first answer than the exact rules, to which it links.</summary>
     private const double ReferenceWeight = 0.7;
@@ -36,26 +37,6 @@ public sealed class GuideSearch : IDisposable
 
     /// <summary>Sections below this share of the best score are not shown.</summary>
     private const double MinShareOfBest = 0.15;
-
-    private static readonly FrozenSet<string> StopWords = FrozenSet.ToFrozenSet(
-        ("a about after also am an and any are as at be been before but by can can't cannot certain could did do does doesn't "
-            + "don't each for from get had has have how i i'm if in into is isn't it its just me my need of on only or our should so some "
-            + "than that the their them then there these they this to up us want was way we were what what's when where which who why "
-            + "will with won't would you your").Split(' '),
-        StringComparer.OrdinalIgnoreCase);
-
-    /// <summary>Everyday words, and the terms that the manual uses for them.</summary>
-    private static readonly FrozenDictionary<string, string> Synonyms = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase)
-    {
-        ["admin"] = "operator",
-        ["block"] = "prevent",
-        ["deny"] = "reject",
-        ["holiday"] = "vacation",
-        ["login"] = "sign-in",
-        ["many"] = "bulk",
-        ["multiple"] = "bulk",
-        ["stop"] = "prevent",
-    }.ToFrozenDictionary(StringComparer.OrdinalIgnoreCase);
 
     private readonly (GuidePage Page, GuideSection Section)[] sections;
     private readonly GuideIndex index;
@@ -72,16 +53,14 @@ public sealed class GuideSearch : IDisposable
         var text = string.Concat(query.Take(MaxQuery).Select(character => char.IsControl(character) ? ' ' : character));
         var typed = text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
         lock (searching)
-            return new GuideResults(string.Join(' ', typed), Rank(KeywordsOf(typed), text, isPhrase: typed.Length > 1));
+        {
+            var words = Array.ConvertAll(typed, Correct);
+            var phrase = string.Join(' ', words);
+            return new GuideResults(phrase, Rank(GuideKeywords.Of(words), phrase, isPhrase: words.Length > 1));
+        }
     }
 
     public void Dispose() => index.Dispose();
-
-    private static List<string> KeywordsOf(string[] typed) =>
-    [
-        .. typed.Select(word => word.Replace('’', '\'').TrimEnd('?', '!', '.', ',', ';', ':'))
-            .Where(word => word.Length > 1 && !StopWords.Contains(word)).Distinct(StringComparer.OrdinalIgnoreCase).Take(MaxWords),
-    ];
 
     /// <summary>Pages for contributors and the changelog mention every topic, so they follow the pages that have the answers.</summary>
     private static int TierOf(GuidePage page) => page.Name switch
@@ -107,29 +86,44 @@ public sealed class GuideSearch : IDisposable
         return Enumerable.Range(0, estimates.Length).Where(id => estimates[id] > 0 && estimates[id] >= cutoff);
     }
 
+    /// <summary>Replaces a word that the guide does not have in any form, if it looks like a typing error.</summary>
+    private string Correct(string typed)
+    {
+        var word = GuideKeywords.WithoutPunctuation(typed);
+        if (word.Length < MinCorrectedLength || !word.All(char.IsAsciiLetter) || GuideKeywords.IsKnown(word))
+            return typed;
+        if (index.Find(GuideIndex.TermOf(word, isPrefix: true)).Count > 0)
+            return typed;
+        return index.FindCorrection(word) ?? typed;
+    }
+
+    /// <summary>The query for a keyword or its synonyms. A word that the guide does not have is read as the start of a word.</summary>
+    private string TermOf(string word)
+    {
+        var term = $"({string.Join(" OR ", GuideKeywords.SynonymsOf(word).Prepend(word).Select(one => GuideIndex.TermOf(one)))})";
+        return word.Length >= MinPrefixLength && index.Find(term).Count == 0 ? GuideIndex.TermOf(word, isPrefix: true) : term;
+    }
+
+    private double RarityOf(List<int> found) => Math.Log(1 + ((double)sections.Length / found.Count));
+
     private List<GuideHit> Rank(List<string> keywords, string phrase, bool isPhrase)
     {
         var terms = new List<string>();
-        var (bonuses, rarities) = (new double[sections.Length], new double[sections.Length]);
+        var bonuses = new double[sections.Length];
+        var rarities = new double[sections.Length];
         foreach (var word in keywords)
         {
-            var term = Synonyms.TryGetValue(word, out var synonym)
-                ? $"({GuideIndex.TermOf(word)} OR {GuideIndex.TermOf(synonym)})"
-                : GuideIndex.TermOf(word);
+            var term = TermOf(word);
             var found = index.Find(term);
-            if (found.Count == 0 && word.Length >= MinPrefixLength)
-            {
-                term = GuideIndex.TermOf(word, isPrefix: true);
-                found = index.Find(term);
-            }
-
             if (found.Count == 0)
                 continue;
             terms.Add(term);
-            var rarity = Math.Log(1 + ((double)sections.Length / found.Count));
-            found.ForEach(id => rarities[id] += rarity);
-            index.Find(term, "title").ForEach(id => bonuses[id] += rarity * TitleWeight);
-            index.Find(term, "heading").ForEach(id => bonuses[id] += rarity * HeadingWeight);
+            var rarity = RarityOf(found);
+            Add(rarity, found, column => index.Find(term, column));
+            // If the word as it is written is rarer than its stem, the sections that have it get the difference.
+            var written = index.FindWritten(word);
+            if (written.Count > 0 && written.Count < found.Count)
+                Add((RarityOf(written) - rarity) * WrittenWeight, written, column => index.FindWritten(word, column));
         }
 
         if (terms.Count == 0)
@@ -147,6 +141,13 @@ public sealed class GuideSearch : IDisposable
             .Take(MaxHits).Select(section => section.Id).ToList();
         var excerpts = index.ExcerptsOf(best, terms);
         return [.. best.Select(id => new GuideHit(sections[id].Page, sections[id].Section, excerpts[id]))];
+
+        void Add(double rarity, List<int> found, Func<string, List<int>> findIn)
+        {
+            found.ForEach(id => rarities[id] += rarity);
+            findIn("title").ForEach(id => bonuses[id] += rarity * TitleWeight);
+            findIn("heading").ForEach(id => bonuses[id] += rarity * HeadingWeight);
+        }
 
         double WeightOf(int id)
         {

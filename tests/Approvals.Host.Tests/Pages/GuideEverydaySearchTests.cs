@@ -45,15 +45,64 @@ public sealed class GuideEverydaySearchTests(ITestOutputHelper output)
         ("disk is filling up", ["privacy#free-disk-space", "privacy#set-a-retention-period"]),
     ];
 
+    /// <summary>Do not tune the ranking for these searches, so that they show how well it does on others.</summary>
+    private static readonly (string Query, string[] Answers)[] HeldOut =
+    [
+        ("how long does an invitation link work",
+            ["sign-in#invite-a-user", "troubleshooting#the-invit", "troubleshooting#how-do-i-add-a-user"]),
+        ("how long can a request wait", ["deadlines#", "concepts#timeouts", "requests#timeouts"]),
+        ("remnider for approvers", ["deadlines#remind", "concepts#timeouts"]),
+        ("terrafrom plan in CI", ["terraform#"]),
+        ("reassign a request to somebody else", ["user-guide#cancel-reassign", "voting#replacement", "user-guide#delegate"]),
+        ("repeating maintenance window", ["freezes#freeze-every-weekend", "requests#freeze-schedules"]),
+        ("open the history in Excel", ["user-guide#export-history"]),
+        ("delegation while on leave", ["user-guide#set-an-out-of-office", "voting#out-of-office", "user-guide#delegate"]),
+        ("attach a screenshot to a request", ["artifacts#attach-a-file", "display#pictures"]),
+        ("revocation of an approval", ["starting#revoke-an-approval", "starting#who-can-revoke"]),
+        ("rate limit exceeded", ["api#rate-limits", "troubleshooting#the-api-returns-503", "settings#rate-limits"]),
+        ("microsoft teams channel", ["slack#set-up-microsoft-teams", "slack#microsoft-teams"]),
+        ("office 365 smtp", ["email#authenticate-with-oauth"]),
+        ("keycloack login", ["sso#keycloak"]),
+        ("promotion from staging", ["environments#", "starting#promotion"]),
+        ("resend a failed webhook", ["webhooks#retry-a-failed-webhook"]),
+        ("daily summary instead of single emails", ["delivery#digests"]),
+        ("install the command line tool", ["install#install-the-cli", "command-line#installation"]),
+        ("zero downtime upgrade", ["upgrade#do-a-rolling-upgrade", "cluster#restart-a-node-without"]),
+        ("prove that the log was not tampered with", ["audit#verify-the-audit-log", "audit#signed-roots"]),
+        ("litigation hold", ["privacy#set-a-legal-hold"]),
+        ("mock approvals in unit tests", ["client#unit-test", "clients-python#unit-test", "clients-typescript#unit-test"]),
+        ("monorepo with several services", ["what-ships#deploy-one-service"]),
+        ("emergency stop for an agent", ["api-keys#stop-an-agent"]),
+        ("codeowners", ["common-policies#ask-code-owners"]),
+        ("hardware requirements", ["cluster#sizing", "performance#memory"]),
+        ("how long are deliveries retried", ["notification-rules#retries"]),
+        ("quorom of three", ["common-policies#require-two-approvers", "concepts#multi-stage"]),
+        ("form for requesters with an amount", ["policy-fields#request-forms"]),
+        ("serve under /approvals path", ["admin-guide#serve-under-a-subpath"]),
+    ];
+
     [Fact]
-    public void First_three_results_answer_most_searches()
+    public void First_three_results_answer_most_searches() => ShouldMissAtMost(8, Searches);
+
+    [Fact]
+    public void First_three_results_answer_most_searches_that_were_held_out() => ShouldMissAtMost(10, HeldOut);
+
+    [Theory]
+    [InlineData("how long does an allowance last", "allowances#allowances", "allowances#grant-an-allowance")]
+    [InlineData("export expense values to Excel", "user-guide#export-history")]
+    [InlineData("recurring freeze", "freezes#freeze-every-weekend")]
+    [InlineData("esclation", "deadlines#")]
+    public void Answer_is_among_the_first_three_results(string query, params string[] answers) =>
+        IsAnswered(query, answers).ShouldBeTrue($"The first results are {string.Join(", ", FirstThree(query))}.");
+
+    private void ShouldMissAtMost(int limit, (string Query, string[] Answers)[] searches)
     {
-        var missed = Searches.Where(search => !IsAnswered(search.Query, search.Answers))
+        var missed = searches.Where(search => !IsAnswered(search.Query, search.Answers))
             .Select(search => $"{search.Query}: {string.Join(", ", FirstThree(search.Query))}")
             .ToList();
-        output.WriteLine($"{Searches.Length - missed.Count} of {Searches.Length} answered. Missed:\n{string.Join('\n', missed)}");
+        output.WriteLine($"{searches.Length - missed.Count} of {searches.Length} answered. Missed:\n{string.Join('\n', missed)}");
 
-        missed.Count.ShouldBeLessThanOrEqualTo(8, string.Join('\n', missed));
+        missed.Count.ShouldBeLessThanOrEqualTo(limit, string.Join('\n', missed));
     }
 
     private static bool IsAnswered(string query, string[] answers) =>

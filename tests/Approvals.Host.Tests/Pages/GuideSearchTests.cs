@@ -16,6 +16,28 @@ public sealed class GuideSearchTests
     public void Search_matches_word_forms_prefixes_and_parts_of_names(string query) =>
         Find(query, Page("other", "How do I do it? This is my way."), Page("wanted", "Rotating keys resets DefaultTimeout.")).ShouldBe(["wanted"]);
 
+    [Theory]
+    [InlineData("esclation")]
+    [InlineData("Escalatoin?")]
+    [InlineData("escalaation")]
+    [InlineData("wscalation")]
+    public void Typing_error_is_corrected_and_the_result_says_so(string query)
+    {
+        using var search = new GuideSearch([Page("other", "An installation."), Page("wanted", "An escalation.")]);
+        var results = search.Find(query);
+        results.Query.ShouldBe("escalation");
+        results.Hits.ShouldHaveSingleItem().Page.Name.ShouldBe("wanted");
+    }
+
+    [Fact]
+    public void Word_as_it_is_written_ranks_above_another_with_its_stem() =>
+        Find("allowance", Page("stem", "They allow it."), Page("written", "It has allowances.")).ShouldBe(["written", "stem"]);
+
+    [Fact]
+    public void Question_for_a_period_finds_a_period() =>
+        Find("how long does a key last", Page("words", "The last key is long."), Page("period", "A key has 90 days."))[0]
+            .ShouldBe("period");
+
     [Fact]
     public void Title_and_heading_rank_above_the_text() =>
         Find("backup", Page("text", "Take a backup."), Page("title", "Take a copy.", title: "Backups"), Page("heading", "Take a copy.", heading: "Backups"))
