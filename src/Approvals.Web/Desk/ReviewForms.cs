@@ -16,6 +16,8 @@ namespace Approvals.Web.Desk;
 /// <summary>Sends a form of the approval page as a command, and shows the result.</summary>
 internal static class ReviewForms
 {
+    private const string Undone = "Nothing was done, because the request has changed since you opened this page.";
+
     public static async Task<IResult> Submit(HttpContext context, string action, ReviewReader reader, DeskReader desk, ApprovalCommandService approvals)
     {
         var form = new ReviewForm(await BodyReader.ReadFormAsync(context));
@@ -32,6 +34,9 @@ internal static class ReviewForms
         var back = ListOrigin.Of(context)?.Query ?? QueryString.Empty;
         var shown = SeenNotices.Read(context.Request.Form, approval);
         var result = await approvals.SendAsync(approval.Id, command, shown, context.RequestAborted);
+        // A repeated command succeeds without a change, even if its first effect has been undone since.
+        if (result is { Refusal: null, Changed: false, Approval: { } same } && !text.HoldsIn(same, context.Person()))
+            return await AnswerAsync(approval, new ReviewModel.Outcome(Undone, IsFault: true), StatusCodes.Status409Conflict);
         if (result.Refusal is not { } refusal)
             return new SeeOther($"/approvals/{approval.Id}{QueryString.Create("done", text.Key).Add(back)}");
         if (refusal.Code == RefusalCode.SignInRequired)

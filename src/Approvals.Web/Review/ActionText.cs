@@ -71,14 +71,17 @@ public sealed record ActionText(string Key, string Button, string After)
         };
     }
 
-    private bool HoldsIn(Approval approval, Caller self)
+    /// <summary>True if the state shows the effect of this action.</summary>
+    public bool HoldsIn(Approval approval, Caller self)
     {
         var decided = approval as Approval.Decided;
+        var cause = decided?.Decision.Cause;
         var isRevoked = decided?.Revocation is not null;
         var verdict = approval.OwnVoteOf(self)?.Verdict;
         return Key switch
         {
-            "approve" or "allow" => verdict == Verdict.Approve && !isRevoked,
+            "approve" => verdict == Verdict.Approve && !isRevoked,
+            "allow" => verdict == Verdict.Approve && !isRevoked && decided?.Allowance?.Ended is null,
             "reject" => verdict == Verdict.Reject,
             "retract" => verdict is null && approval.HasRetracted(self),
             "delegate" => approval.OwnDelegationFrom(self) is { ReplacedBy: null },
@@ -90,8 +93,8 @@ public sealed record ActionText(string Key, string Button, string After)
             "revoke-approval" => isRevoked,
             "exempt" => approval.Exemptions.Count > 0,
             "release" => decided?.Group is not null && approval.RunToReleaseAt(approval.UpdatedAt) is null,
-            "cancel" => decided?.Decision.Cause == Cause.Cancel,
-            "override" => decided?.Decision.Cause == Cause.Override && !isRevoked,
+            "cancel" => cause == Cause.Cancel,
+            "override" => cause == Cause.Override && !isRevoked,
             _ => false,
         };
     }

@@ -37,8 +37,11 @@ public static partial class FormFields
 
     private static string FormOf(string page, string action)
     {
-        var start = page.IndexOf($"action=\"{action}\"", StringComparison.Ordinal);
-        start.ShouldBeGreaterThan(0, page);
+        // A list's search form can have the same action as the form that adds to the list.
+        var start = page.IndexOf($"method=\"post\" action=\"{action}\"", StringComparison.Ordinal);
+        if (start < 0)
+            start = page.IndexOf($"action=\"{action}\"", StringComparison.Ordinal);
+        start.ShouldBeGreaterThan(0, $"The page has no form for {action}: {PageUse.VisibleText(page)}");
         return page[start..page.IndexOf("</form>", start, StringComparison.Ordinal)];
     }
 

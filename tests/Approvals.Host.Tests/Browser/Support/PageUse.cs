@@ -18,7 +18,7 @@ public static class PageUse
 
     public static string VisibleText(this BrowserResponse page) => VisibleText(page.Text);
 
-    private static string VisibleText(string html)
+    public static string VisibleText(string html)
     {
         var text = Regex.Replace(html, "<[^>]*>", " ", RegexOptions.None, Limit);
         text = Regex.Replace(WebUtility.HtmlDecode(text), @"\s+", " ", RegexOptions.None, Limit);
