@@ -5,7 +5,7 @@ namespace Approvals.Cli.Arguments;
 /// <summary>Reads duration arguments with the parser of the server's settings.</summary>
 internal static class Duration
 {
-    public const string Never = "never";
+    public const string Never = Common.Text.Duration.Never;
 
     private const string Examples = "such as 30s, 5m, 1h30m or 7d";
 
@@ -28,8 +28,7 @@ internal static class Duration
         error = $"'{text}' is not a valid duration. Use a value {Examples}.";
         if (!Common.Text.Duration.TryParse(text, out var duration))
             return null;
-        // A bare number is in milliseconds everywhere else, which nobody means who writes --timeout 30.
-        if (duration.TotalMilliseconds < 1000 && Common.Text.Duration.LacksUnit(text))
+        if (Common.Text.Duration.NeedsUnit(text))
         {
             error = $"'{text}' is missing a unit. Use {text}s, {text}m or {text}h.";
             return null;

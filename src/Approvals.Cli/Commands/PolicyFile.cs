@@ -3,6 +3,7 @@ using Approvals.Cli.Arguments;
 using Approvals.Cli.Errors;
 using Approvals.Cli.Output;
 using Approvals.Cli.Yaml;
+using Approvals.Common.Json;
 using YamlDotNet.Core;
 
 namespace Approvals.Cli.Commands;
@@ -15,9 +16,6 @@ internal sealed record PolicyFile(string Path, string Name, JsonElement Document
     private static readonly string[] YamlEndings = [".yaml", ".yml"];
 
     private static readonly string[] Endings = [".json", ".jsonc", .. YamlEndings];
-
-    /// <summary>With comments and commas at the end, because people write it.</summary>
-    private static readonly JsonDocumentOptions Format = new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true, AllowDuplicateProperties = false };
 
     /// <summary>Subfolders are read too, because a policy that is overlooked would be deleted. Hidden files are not.</summary>
     private static readonly EnumerationOptions Everywhere = new() { RecurseSubdirectories = true };
@@ -84,13 +82,25 @@ internal sealed record PolicyFile(string Path, string Name, JsonElement Document
     private static string? FieldOf(JsonElement document, string field) =>
         document.TryGetProperty(field, out var value) && value.ValueKind != JsonValueKind.Null ? value.ToString() : null;
 
+    private static JsonElement WithMilliseconds(string source, JsonElement document)
+    {
+        try
+        {
+            return JsonElement.Parse(PolicyFileFormat.WithMilliseconds(document).ToJsonString());
+        }
+        catch (FormatException invalid)
+        {
+            throw new UsageException($"{source}: {invalid.Message}");
+        }
+    }
+
     private static PolicyFile Parse(string path, string text)
     {
         var source = path == "-" ? "Standard input" : path;
         try
         {
             var isYaml = HasEnding(path, YamlEndings);
-            var document = JsonElement.Parse(isYaml ? YamlToJson.Convert(text) : text, Format);
+            var document = JsonElement.Parse(isYaml ? YamlToJson.Convert(text) : text, PolicyFileFormat.Options);
             if (document.ValueKind != JsonValueKind.Object)
                 throw new UsageException($"{source} is not a valid policy: expected a {(isYaml ? "YAML mapping" : "JSON object")}.");
             var blankRequesters = isYaml ? CheckBlankKeys(source, text) : null;
@@ -104,7 +114,7 @@ internal sealed record PolicyFile(string Path, string Name, JsonElement Document
             }
 
             return name != "-" && PolicyName.IsValid(name)
-                ? new PolicyFile(source, name, PolicyDurations.ToMilliseconds(source, document)) { BlankRequesters = blankRequesters }
+                ? new PolicyFile(source, name, WithMilliseconds(source, document)) { BlankRequesters = blankRequesters }
                 : throw new UsageException($"{source}: '{name}' is not a valid policy name. Set 'name' to {PolicyName.Rule}.");
         }
         catch (JsonException fault)

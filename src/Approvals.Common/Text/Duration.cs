@@ -6,6 +6,9 @@ namespace Approvals.Common.Text;
 /// <summary>Reads durations: <c>250ms</c>, <c>30s</c>, <c>5m</c>, <c>1h30m</c>, <c>7d</c>, <c>00:30:00</c>, or a plain number of milliseconds.</summary>
 public static partial class Duration
 {
+    /// <summary>The timeout of a request that has no deadline.</summary>
+    public const string Never = "never";
+
     /// <summary>Ten years, which is also the longest timeout that a request may have.</summary>
     public static readonly TimeSpan Longest = TimeSpan.FromDays(3650);
 
@@ -45,6 +48,9 @@ public static partial class Duration
         text.Trim().All(character => character is '.' or (>= '0' and <= '9'))
         && TryParse(text, LongestRetention, out var value)
         && value > TimeSpan.Zero;
+
+    /// <summary>True for a plain number below 1000. A person who types <c>30</c> does not mean milliseconds.</summary>
+    public static bool NeedsUnit(string text) => LacksUnit(text) && TryParse(text, out var value) && value < TimeSpan.FromSeconds(1);
 
     [GeneratedRegex("(?<count>[0-9.]+)(?<unit>[A-Za-z]*)", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
     private static partial Regex Part();

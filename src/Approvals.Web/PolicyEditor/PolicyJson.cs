@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
+using Approvals.Common.Json;
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Requests;
@@ -56,13 +57,40 @@ public static class PolicyJson
         }
     }
 
-    /// <summary>Reads the text with the same rules as the API.</summary>
+    /// <summary>Reads the text with the same rules as a JSON policy file.</summary>
     /// <param name="errors">Receives the reasons if the result is null.</param>
     public static PolicyDocument? Read(HttpContext context, string text, List<string> errors)
     {
         try
         {
-            return BodyReader.Parse<PolicyDocument>(context, StrictJson.Parse(Encoding.UTF8.GetBytes(text)));
+            var document = JsonElement.Parse(text, PolicyFileFormat.Options);
+            if (document.ValueKind != JsonValueKind.Object)
+            {
+                errors.Add("The policy must be a JSON object.");
+                return null;
+            }
+
+            var policy = PolicyFileFormat.WithMilliseconds(document);
+            var json = TextOf(writer => policy.WriteTo(writer), Compact);
+            return BodyReader.Parse<PolicyDocument>(context, StrictJson.Parse(Encoding.UTF8.GetBytes(json)));
+        }
+        catch (JsonException malformed)
+        {
+            // Only the error about a duplicate field has no position.
+            errors.Add(malformed.LineNumber is { } line
+                ? $"The policy isn't valid JSON. Check line {line + 1}."
+                : "The policy contains a duplicate field.");
+            return null;
+        }
+        catch (FormatException duration)
+        {
+            errors.Add(duration.Message);
+            return null;
+        }
+        catch (InvalidOperationException)
+        {
+            errors.Add("The policy contains invalid Unicode.");
+            return null;
         }
         catch (ProblemException invalid)
         {

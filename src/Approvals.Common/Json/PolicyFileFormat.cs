@@ -1,29 +1,38 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Approvals.Cli.Arguments;
+using Approvals.Common.Text;
 
-namespace Approvals.Cli.Commands;
+namespace Approvals.Common.Json;
 
-/// <summary>Lets a policy file write a duration as the CLI prints it, such as <c>1h 30m</c>. The API takes only milliseconds.</summary>
-internal static class PolicyDurations
+/// <summary>The JSON that people write in policy files and in the editor. The API takes only strict JSON and milliseconds.</summary>
+public static class PolicyFileFormat
 {
-    /// <exception cref="UsageException">A duration is invalid.</exception>
-    public static JsonElement ToMilliseconds(string file, JsonElement document)
+    public static JsonDocumentOptions Options { get; } = new()
+    {
+        CommentHandling = JsonCommentHandling.Skip,
+        AllowTrailingCommas = true,
+        AllowDuplicateProperties = false,
+    };
+
+    /// <summary>Converts each duration that is written as the CLI prints it, such as <c>1h 30m</c>.</summary>
+    /// <param name="document">A JSON object.</param>
+    /// <exception cref="FormatException">A duration is invalid. The message starts with its field.</exception>
+    public static JsonObject WithMilliseconds(JsonElement document)
     {
         var policy = JsonObject.Create(document)!;
         if (policy["timeoutMs"]?.ToString() == Duration.Never)
             policy["timeoutMs"] = null;
         foreach (var value in StringsIn(policy, isDuration: false).ToList())
         {
-            var milliseconds = Parse(value.ToString()) ?? throw new UsageException(
-                $"{file}: {value.GetPath()["$.".Length..]}: '{value}' is not a valid duration. Use a value such as 30m, 1h30m or 7d.");
+            var milliseconds = Parse(value.ToString()) ?? throw new FormatException(
+                $"{value.GetPath()["$.".Length..]}: '{value}' is not a valid duration. Use a value such as 30m, 1h30m or 7d.");
             if (value.Parent is JsonArray list)
                 list[value.GetElementIndex()] = milliseconds;
             else
                 value.Parent![value.GetPropertyName()] = milliseconds;
         }
 
-        return JsonElement.Parse(policy.ToJsonString());
+        return policy;
     }
 
     /// <summary>Skips conditions and examples, because their data can have members with the same names.</summary>
@@ -43,6 +52,9 @@ internal static class PolicyDurations
         var parts = text.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         if (!parts.SkipLast(1).All(part => char.IsAsciiLetter(part[^1])))
             return null;
-        return (long?)Duration.Parse(string.Concat(parts), out _)?.TotalMilliseconds;
+        var joined = string.Concat(parts);
+        if (Duration.NeedsUnit(joined) || !Duration.TryParse(joined, out var duration))
+            return null;
+        return (long)duration.TotalMilliseconds;
     }
 }
