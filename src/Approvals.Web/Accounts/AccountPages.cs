@@ -11,7 +11,7 @@ using Approvals.Web.Rendering;
 
 namespace Approvals.Web.Accounts;
 
-/// <summary>The pages on which operators invite, reset, unlock and deactivate local accounts. Auditors read them.</summary>
+/// <summary>The pages on which operators reset, unlock and deactivate local accounts. Auditors read them.</summary>
 internal static class AccountPages
 {
     public static void MapAccountPages(this RouteGroupBuilder pages)
@@ -19,10 +19,9 @@ internal static class AccountPages
         var readers = pages.For(Roles.Operator | Roles.Auditor, "operator or auditor");
         readers.MapGet("/people/account", Show).AddEndpointFilter(GuardAsync);
         var people = pages.For(Roles.Operator, "operator").MapGroup("/people").AddEndpointFilter(GuardAsync);
-        people.MapGet("/invite", (string? login) => Page.Of<InvitePage>(new InviteModel(AccountForm.Empty with { Logins = login })));
+        people.MapInvitePages();
         people.MapAccessChangePages();
         var forms = people.MapForms();
-        forms.MapPost("/invite", Invite).WithListFields(field => field == "roles");
         forms.MapPost("/reset", (Delegate)Reset).WithReplacement(AccessChange.Reset);
         forms.MapPost("/unlock", Unlock);
         forms.MapPost("/deactivate", Deactivate).WithReplacement(AccessChange.Deactivation);
@@ -55,57 +54,8 @@ internal static class AccountPages
         _ => null,
     };
 
-    private static async Task<IResult> Invite(
-        HttpContext context, ILocalAccountStore accounts, EmailInvitations emails, IAccountMailer mailer, LocalAccountService service,
-        PersonReader reader)
-    {
-        var fields = await BodyReader.ReadFormAsync(context);
-        var form = AccountForm.Read(fields).Validate();
-        if (form.Errors.Count > 0)
-            return Refuse(form, StatusCodes.Status422UnprocessableEntity);
-        var spec = form.ToBody().ToSpec();
-        if (await UserNames.FindErrorAsync(spec.Name, accounts, context.RequestAborted) is { } invalid)
-            return Refuse(form.WithError("name", invalid), StatusCodes.Status422UnprocessableEntity);
-        if (emails.IsRequired && mailer.FindObstacle(spec.Name) is { } obstacle)
-            return Refuse(form.WithError("name", obstacle), StatusCodes.Status422UnprocessableEntity);
-        // A reset has consequences that this form does not explain.
-        if (await accounts.FindAsync(spec.Name, context.RequestAborted) is { Status: AccountStatus.Active or AccountStatus.Locked })
-            return Refuse(form.WithError("name", "This person already has an account. To reset it, select the person on the People page."), StatusCodes.Status409Conflict);
-        // The form does not show the logins of a person who is invited again, so it only adds to them.
-        var logins = LoginsField.Apply(await reader.LoginsAsync(spec.Name, context.RequestAborted), shown: "", form.Logins);
-        spec = spec with { Manager = UserNames.Parse(form.Manager), Logins = logins };
-        if (await FindConflictAsync() is { } conflict)
-            return Refuse(conflict, StatusCodes.Status409Conflict);
-        try
-        {
-            if (await IssueAsync(context, spec, fields) is { } issued)
-                return issued;
-            return Refuse(await FindConflictAsync() ?? form.WithError("name", Problems.NameTaken.Detail), StatusCodes.Status409Conflict);
-        }
-        catch (AccountMailException failure)
-        {
-            var advice = emails.IsRequired ? "Try again." : "Try again, or create a link to copy.";
-            var error = $"The email wasn't sent. {advice} Reason: {failure.Message}";
-            return Page.Of<InvitePage>(new InviteModel(form) { Error = error }, ErrorKind.EmailFailed.Status);
-        }
-
-        Task<AccountForm?> FindConflictAsync() => form.FindConflictAsync(service, spec.Name, spec.Manager, logins, context.RequestAborted);
-
-        static IResult Refuse(AccountForm form, int status) => Page.Of<InvitePage>(new InviteModel(form) { Error = "No link was created. Fix the errors below." }, status);
-    }
-
-    private static Task<IResult> Reset(HttpContext context) => ChangeAsync(context, async (account, fields) =>
-    {
-        try
-        {
-            return await IssueAsync(context, new InvitationSpec(account.Name, null, null), fields);
-        }
-        catch (AccountMailException failure)
-        {
-            var status = ErrorKind.EmailFailed.Status;
-            return await PageOfAsync(context, account.Name, model => model with { EmailError = failure.Message }, status);
-        }
-    });
+    private static Task<IResult> Reset(HttpContext context) =>
+        ChangeAsync(context, (account, fields) => IssueAsync(context, new InvitationSpec(account.Name, null, null), fields));
 
     private static Task<IResult> Deactivate(HttpContext context, LocalAccountService accounts) => ChangeAsync(context, async (account, _) =>
         await ResultOfAsync(context, account, await accounts.DeactivateAsync(account.Name, context.Person(), context.RequestAborted), "deactivated"));
@@ -129,8 +79,20 @@ internal static class AccountPages
 
     /// <summary>Emails the link if that is required, or possible and not declined with <c>send=false</c>. Otherwise, shows it.</summary>
     /// <returns>Null if the name belongs to a user who has no local account, or if another person has a login.</returns>
-    /// <exception cref="AccountMailException">The email was not sent.</exception>
-    private static async Task<IResult?> IssueAsync(HttpContext context, InvitationSpec spec, IFormCollection fields)
+    internal static async Task<IResult?> IssueAsync(HttpContext context, InvitationSpec spec, IFormCollection fields)
+    {
+        try
+        {
+            return await EmailOrShowAsync(context, spec, fields);
+        }
+        catch (AccountMailException failure)
+        {
+            var status = ErrorKind.EmailFailed.Status;
+            return await PageOfAsync(context, spec.Name, model => model with { EmailError = failure.Message }, status);
+        }
+    }
+
+    private static async Task<IResult?> EmailOrShowAsync(HttpContext context, InvitationSpec spec, IFormCollection fields)
     {
         var services = context.RequestServices;
         var emails = services.GetRequiredService<EmailInvitations>();

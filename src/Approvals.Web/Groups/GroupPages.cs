@@ -1,6 +1,7 @@
 using Approvals.Api.Accounts;
 using Approvals.Application.Accounts;
 using Approvals.Application.Groups;
+using Approvals.Application.People;
 using Approvals.Domain.Principals;
 using Approvals.Http.Addresses;
 using Approvals.Http.Authentication;
@@ -47,6 +48,7 @@ internal static class GroupPages
         var confirmation = done switch
         {
             "created" => "Group created.",
+            "exists" => "This group already exists. Its members are unchanged.",
             "added" => "Member added. The change also applies to open sessions.",
             "removed" => "Member removed. Their past votes still count.",
             _ => null,
@@ -54,7 +56,7 @@ internal static class GroupPages
         return Parse(group) is { } name ? await GroupAsync(context, name, FormOf(context) with { Confirmation = confirmation }) : NoGroup;
     }
 
-    private static async Task<IResult> Create(HttpContext context, LocalGroupService groups)
+    private static async Task<IResult> Create(HttpContext context, LocalGroupService groups, IMembershipReader membership)
     {
         var typed = (await BodyReader.ReadFormAsync(context))["name"].ToString().Trim();
         var form = FormOf(context) with { Typed = typed };
@@ -65,9 +67,10 @@ internal static class GroupPages
             return await ListAsync(context, form with { Error = invalid }, StatusCodes.Status422UnprocessableEntity);
         }
 
+        var done = await membership.FindGroupAsync(group, context.RequestAborted) is null ? "created" : "exists";
         return await groups.CreateAsync(group, context.Person(), context.RequestAborted) is { } error
             ? await ListAsync(context, form with { Error = error }, StatusCodes.Status409Conflict)
-            : new SeeOther(GroupText.PathOf(group) + "&done=created");
+            : new SeeOther($"{GroupText.PathOf(group)}&done={done}");
     }
 
     private static Task<IResult> AddMember(HttpContext context, LocalGroupService groups) => ChangeAsync(context, "added", async group =>

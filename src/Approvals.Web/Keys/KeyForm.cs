@@ -44,6 +44,19 @@ public sealed record KeyForm
 
     public static KeyForm Empty => new() { Roles = ["requester"], Days = KeyDefaults.Days };
 
+    /// <summary>The form for a key with the same permissions as an existing one.</summary>
+    public static KeyForm Like(ApiKey key) => Empty with
+    {
+        Name = key.Name,
+        Roles = key.Roles,
+        Groups = GroupsField.Join(key.Groups),
+        Owner = Principal.TryParse(key.Agent?.Owner, out var owner) ? PersonField.Text(owner) : "",
+        Run = key.Agent?.Run ?? "",
+        Host = key.Agent?.Host ?? "",
+        Questions = key.Agent?.QuestionsPerHour?.ToString(CultureInfo.InvariantCulture) ?? "",
+        Calls = key.Agent?.CallsPerHour?.ToString(CultureInfo.InvariantCulture) ?? "",
+    };
+
     public static KeyForm Read(IFormCollection form) =>
         new()
         {

@@ -25,7 +25,7 @@ internal static class KeyPages
     public static void MapKeyPages(this RouteGroupBuilder pages)
     {
         pages.For(Roles.Operator | Roles.Auditor, "operator or auditor").MapGet(Address, Show);
-        pages.MapGet(Address + "/new", (Delegate)ShowForm);
+        pages.MapGet(Address + "/new", ShowForm);
         var forms = pages.MapForms();
         forms.MapPost(Address, Create).WithListFields(field => field == "roles");
         forms.MapPost(Address + "/{id}/revoke", Revoke);
@@ -40,14 +40,24 @@ internal static class KeyPages
         var pipeline = await ChecklistPages.FindPipelineAsync(context);
         if (pipeline?.Service.Name == made.Key.Name && made.Key.Roles.Contains("requester"))
             model = model with { Pipeline = pipeline };
+        var keys = await services.GetRequiredService<IApiKeyStore>().OfServiceAsync(made.Key.Name, context.RequestAborted);
+        var others = keys.Where(other => other.Status == ApiKeyStatus.Valid && other.Key.Id != made.Key.Id);
+        model = model with { OtherPrefixes = [.. others.Select(other => other.Key.Prefix)] };
         return Page.Of<KeysPage>(model with { Made = CreatedKeyView.Of(made.Key, made.Secret), Warnings = warnings });
     }
 
     private static async Task<IResult> Show(HttpContext context, IApiKeyStore store, TimeProvider time) =>
         Page.Of<KeysPage>(await ReadAsync(context, store, time) with { IsRevoked = context.Request.Query.ContainsKey(FormResult.Parameter) });
 
-    private static async Task<IResult> ShowForm(HttpContext context) =>
-        ForOperators(context) ?? Page.Of<NewKeyPage>(await ReadFormAsync(context, KeyForm.Empty));
+    private static async Task<IResult> ShowForm(HttpContext context, string? replaces, IApiKeyStore store)
+    {
+        if (ForOperators(context) is { } refusal)
+            return refusal;
+        var keys = replaces is null ? [] : await store.AllAsync(context.RequestAborted);
+        var replaced = keys.FirstOrDefault(key => key.Id.ToString() == replaces);
+        var model = await ReadFormAsync(context, replaced is null ? KeyForm.Empty : KeyForm.Like(replaced));
+        return Page.Of<NewKeyPage>(model with { ReplacedPrefix = replaced?.Prefix });
+    }
 
     private static async Task<IResult> Create(
         HttpContext context, ApiKeyService keys, IApiKeyStore store, PolicyChanges policies, TimeProvider time)

@@ -31,6 +31,9 @@ public sealed record KeysModel(IReadOnlyList<KeyView> Keys, DateTimeOffset Now)
     /// <summary>The key that was just created, or null. It has no secret if the form was submitted twice.</summary>
     public CreatedKeyView? Made { get; init; }
 
+    /// <summary>The other valid keys of the new key's service.</summary>
+    public IReadOnlyList<string> OtherPrefixes { get; init; } = [];
+
     /// <summary>Set if the new key completes the first-run checklist, so that the page shows the commands to run.</summary>
     public Pipeline? Pipeline { get; init; }
 

@@ -8,6 +8,9 @@ public sealed record NewKeyModel(KeyForm Form, IReadOnlyList<NamedPolicy> Polici
     /// <summary>Why the key was not created, or null.</summary>
     public string? Fault { get; init; }
 
+    /// <summary>The key whose values the form starts with, or null.</summary>
+    public string? ReplacedPrefix { get; init; }
+
     /// <summary>Validation errors by field.</summary>
     public IReadOnlyDictionary<string, string[]> Errors { get; init; } = new Dictionary<string, string[]>(StringComparer.Ordinal);
 

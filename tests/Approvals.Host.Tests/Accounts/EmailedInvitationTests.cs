@@ -1,4 +1,5 @@
 using Approvals.Channels.Email;
+using Approvals.Host.Tests.Browser.Support;
 using Approvals.Testing;
 using static Approvals.Host.Tests.Accounts.LocalSite;
 
@@ -70,10 +71,10 @@ public sealed class EmailedInvitationTests
         await using var site = await StartAsync(provider, mailbox);
         using var ann = await site.JoinAsync(Ann, ["operator"]);
         mailbox.Reply = mail => throw new MailRefusedException(554, $"Blocked URL {Mailbox.LinkIn(mail)}");
-        Browser.Support.BrowserResponse[] responses =
+        BrowserResponse[] responses =
         [
             await site.CallAsync(Operator, HttpMethod.Post, "/api/invitations", new { name = Bob, send = true }),
-            await SubmitAsync(ann, "/people/invite", ("name", Bob)),
+            await SubmitAsync(ann, "/people/invite", ("name", "cy@example.com")),
             await SubmitAsync(ann, "/people/reset", ("name", Bob)),
         ];
 
@@ -88,5 +89,30 @@ public sealed class EmailedInvitationTests
 
         responses[^1].Text.ShouldContain("Email failed, link revoked");
         site.Host.Log.ShouldContain(line => line.Contains("Could not email", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Refused_invitation_says_that_the_account_exists_and_its_address_can_be_corrected()
+    {
+        const string Typo = "bob@exmaple.com";
+        await using var site = await StartAsync("sqlite", mailbox);
+        using var ann = await site.JoinAsync(Ann, ["operator"]);
+        mailbox.Reply = mail => mail.To == Typo ? throw new MailRefusedException(550, "No such domain") : Task.CompletedTask;
+
+        var failed = await SubmitAsync(
+            ann, "/people/invite", ("name", Typo), ("roles", "approver"), ("groups", "legal"), ("logins", "bob-acme"));
+
+        const string Offer = "The account exists and counts as a member.*Correct the address Deactivate the account";
+        failed.VisibleText().ShouldMatch("The email wasn't sent.*No such domain.*" + Offer);
+        (await ann.TextAsync("/people/account?name=" + Typo)).ShouldMatch(Offer);
+
+        var form = await ann.GetAsync("/people/invite?replaces=" + Typo);
+        var corrected = await FollowAsync(ann, await ann.SubmitAsync(form, "/people/invite", ("name", Bob)));
+
+        corrected.Text.ShouldContain("The link has been emailed");
+        corrected.Text.ShouldContain("name=\"logins\" value=\"bob-acme\"");
+        var members = await ann.TextAsync("/groups/members?group=legal");
+        members.ShouldContain(Bob);
+        members.ShouldNotContain(Typo);
     }
 }

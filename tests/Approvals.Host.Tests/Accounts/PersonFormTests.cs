@@ -25,13 +25,61 @@ public sealed class PersonFormTests(PickerSite team) : IClassFixture<PickerSite>
         (await LoggedAsync("account.invited")).ShouldContain("\"manager\":\"user:ann@example.com\"");
         (await LoggedAsync("person.updated")).ShouldContain("\"logins\":[\"cy-acme\"]");
 
-        var again = await SubmitAsync(Olga, Invite, ("name", "cy@example.com"), ("logins", "cy-lab"), ("manager", ""));
-        page = await FollowAsync(Olga, again);
-        ShouldHave(page, "logins", "cy-acme, cy-lab");
-        ShouldHave(page, "manager", "ann@example.com");
-
         async Task<string> LoggedAsync(string type) =>
             $"{await team.Site.SqlAsync($"SELECT payload FROM admin_log WHERE subject = 'user:cy@example.com' AND type = '{type}'")}";
+    }
+
+    [Fact]
+    public async Task Inviting_an_invited_person_again_says_so_and_keeps_their_roles_and_groups()
+    {
+        const string Name = "again@example.com";
+        await team.Site.InviteAsync(Name, ["auditor"], ["again-team"]);
+
+        var page = await Olga.SubmitAsync(await Olga.GetAsync(Invite), Invite, ("name", Name));
+
+        page.Status.ShouldBe(409);
+        page.VisibleText().ShouldMatch("again@example.com has already been invited.*Roles: Auditor.*again-team");
+        var account = await FollowAsync(Olga, await Olga.SubmitAsync(page, "/people/reset", ("send", "false")));
+        var link = account.Text.Substring(account.Text.IndexOf("/invite/", StringComparison.Ordinal), 48);
+        using var invited = team.Site.Host.Visitor();
+        (await SubmitAsync(invited, link, ("password", Password))).Status.ShouldBe(303);
+        (await invited.GetAsync("/api/me")).Text.ShouldContain("""["auditor"],"groups":["group:again-team"]""");
+    }
+
+    [Fact]
+    public async Task Inviting_a_deactivated_person_does_not_overwrite_their_account()
+    {
+        const string Name = "back@example.com";
+        await team.Site.InviteAsync(Name, ["auditor"]);
+        await SubmitAsync(Olga, "/people/deactivate", ("name", Name));
+
+        var page = await Olga.SubmitAsync(await Olga.GetAsync(Invite), Invite, ("name", Name));
+
+        page.VisibleText().ShouldMatch("has a deactivated account.*Roles: Auditor.*Invite again");
+    }
+
+    [Fact]
+    public async Task Old_correction_form_does_not_deactivate_an_account_that_is_in_use()
+    {
+        var link = await team.Site.InviteAsync("right@example.com");
+        var form = await Olga.GetAsync(Invite + "?replaces=right@example.com");
+        using var invited = team.Site.Host.Visitor();
+        await SubmitAsync(invited, link, ("password", Password));
+
+        var refused = await Olga.SubmitAsync(form, Invite, ("name", "wrong@example.com"));
+
+        refused.VisibleText().ShouldContain("right@example.com has accepted the invitation");
+        (await invited.GetAsync("/api/me")).Status.ShouldBe(200);
+    }
+
+    [Fact]
+    public async Task Creating_an_existing_group_says_that_it_exists()
+    {
+        var created = await FollowAsync(Olga, await SubmitAsync(Olga, "/groups", ("name", "twice")));
+        var again = await FollowAsync(Olga, await SubmitAsync(Olga, "/groups", ("name", "twice")));
+
+        created.VisibleText().ShouldContain("Group created.");
+        again.VisibleText().ShouldContain("This group already exists.");
     }
 
     [Theory]

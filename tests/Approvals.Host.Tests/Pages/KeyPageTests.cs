@@ -40,6 +40,26 @@ public sealed partial class KeyPageTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
+    public async Task Replacement_starts_from_the_values_of_a_key_and_says_that_the_old_key_stays()
+    {
+        using var root = await site.SignedInAsync("root-keys@company.com", "operator");
+        var agent = new { owner = "user:root-keys@company.com", callsPerHour = 7 };
+        var body = new { name = "rotated-bot", roles = (string[])["requester", "auditor"], groups = (string[])["bots"], agent };
+        var old = (await root.CallAsync(HttpMethod.Post, "/api/keys", body)).Json;
+
+        var form = await root.GetAsync($"{NewKey}?replaces={old.GetProperty("id")}");
+        var made = await root.SubmitAsync(form, Page);
+
+        made.VisibleText().ShouldContain($"doesn't replace this service's other keys: {old.GetProperty("prefix")}…");
+        var keys = (await root.GetAsync("/api/keys")).Json.GetProperty("items").EnumerateArray()
+            .Where(key => key.GetProperty("name").GetString() == "rotated-bot").ToList();
+        keys.Count.ShouldBe(2);
+        foreach (var field in (string[])["roles", "groups", "agent"])
+            keys[1].GetProperty(field).GetRawText().ShouldBe(keys[0].GetProperty(field).GetRawText());
+        (await root.TextAsync("/audit?subject=service:rotated-bot")).ShouldNotContain($"{old.GetProperty("id")}");
+    }
+
+    [Fact]
     public async Task Invalid_name_is_marked_and_what_was_typed_stays()
     {
         using var root = await site.SignedInAsync("root-keys@company.com", "operator");
