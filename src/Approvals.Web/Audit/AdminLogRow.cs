@@ -3,6 +3,7 @@ using Approvals.Domain.Audit;
 using Approvals.Domain.Principals;
 using Approvals.Facts.Summary;
 using Approvals.Web.Components;
+using Approvals.Web.Groups;
 using Approvals.Web.NamedPolicies;
 
 namespace Approvals.Web.Audit;
@@ -14,8 +15,14 @@ public sealed record AdminLogRow(AdminRow Entry, AdminPayload? Payload, Sentence
     /// <summary>Null if this person was erased.</summary>
     public Principal? Actor => AdminRows.PrincipalOf(Entry.Actor);
 
-    /// <summary>The request that an operator overrode, changed or erased.</summary>
-    public Guid? RequestId => Entry.Subject?.Split(':') is ["request", var text] && Guid.TryParse(text, out var id) ? id : null;
+    /// <summary>The page of the request, policy or group that the entry is about, or null.</summary>
+    public string? SubjectPath => Entry.Subject?.Split(':', 2) switch
+    {
+        ["request", var text] when Guid.TryParse(text, out var id) => $"/approvals/{id}",
+        ["policy", var name] => $"/policies/{Uri.EscapeDataString(name)}",
+        ["group", _] when AdminRows.PrincipalOf(Entry.Subject) is { } group => GroupText.PathOf(group),
+        _ => null,
+    };
 
     /// <summary>Null unless the entry is about a valid policy.</summary>
     public PolicyStates? Policy { get; private init; }
@@ -32,7 +39,10 @@ public sealed record AdminLogRow(AdminRow Entry, AdminPayload? Payload, Sentence
         return new AdminLogRow(entry, payload, AdminLogText.Of(entry, payload))
         {
             Policy = PolicyStates.Read(entry.Subject, payload?.Before, payload?.After),
-            Changes = isMembership ? [] : AdminFieldChange.Between(payload?.Before, payload?.After),
+            Changes = isMembership ? [] : [.. AdminFieldChange.Between(payload?.Before, payload?.After).Where(IsReadable)],
         };
     }
+
+    /// <summary>No other page shows the IDs of keys, freezes and schedules. The export keeps them.</summary>
+    private static bool IsReadable(AdminFieldChange change) => change.Field is not ("id" or "schedule" or "exemptFromFreezes");
 }

@@ -78,9 +78,16 @@ internal static class AdminLogText
             AdminChain.RestoreType when payload?.After?["carriedOver"] is null => Sentence.Plain("Restored the database from a backup"),
             AdminChain.RestoreType => Sentence.Plain("Carried the restrictions over from the previous database"),
             "node.drained" => Sentence.Of($"Drained the node {subject}"),
-            "delivery.retried" => Sentence.Of($"Retried the delivery {subject}"),
+            "delivery.retried" => OfRetry(payload),
             _ => Sentence.Of($"{entry.Type}: {subject}"),
         };
+    }
+
+    private static Sentence OfRetry(AdminPayload? payload)
+    {
+        var deliveries = DisplayText.Count((int?)payload?.After?["count"] ?? 1, "delivery", "deliveries");
+        var channel = AdminRows.TextOf(payload?.After?["channel"]);
+        return Sentence.Plain(channel is null ? $"Retried {deliveries}" : $"Retried {deliveries} ({ChannelText.Of(channel)})");
     }
 
     private static Sentence NameOf(string? subject) => AdminRows.PrincipalOf(subject) is { } principal
