@@ -1,6 +1,8 @@
 using System.IO.Compression;
+using Approvals.Application.Deliveries;
 using Approvals.Application.Keys;
 using Approvals.Application.NamedPolicies;
+using Approvals.Application.TwoPerson;
 using Approvals.Http.Errors;
 using Approvals.Http.Requests;
 using Approvals.Web.Accounts;
@@ -57,6 +59,8 @@ public static class UiSetup
         services.AddSingleton<RecentLinks>();
         services.AddSingleton<PolicyChanges>();
         services.AddSingleton<RequesterKeys>();
+        services.AddSingleton<AppliedErasures>();
+        services.AddSingleton<BulkDeliveryRetries>();
         services.AddSingleton<PolicyChoiceFinder>();
         services.AddSingleton<GuideLibrary>();
         services.AddSingleton<NameSuggestions>();
@@ -112,6 +116,7 @@ public static class UiSetup
         pages.MapAuditPage();
         pages.MapPolicyPages();
         pages.MapPolicyEditor();
+        pages.MapDeletePolicyPages();
         pages.MapFreezePages();
         pages.MapFreezeSchedulePages();
         pages.MapPersonalDataPages();
@@ -122,7 +127,7 @@ public static class UiSetup
         pages.MapDevicePages();
         pages.MapChecklist();
         pages.MapKeyPages();
-        pages.MapApplyForm();
+        pages.MapApplyPages();
         pages.MapGroupPages();
         pages.MapSuggestions();
         pages.MapBrowserAlerts();

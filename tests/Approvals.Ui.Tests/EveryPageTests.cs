@@ -27,7 +27,7 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
         "/deployments", "/deployments?show=failed&q=nowhere", "/deployments?service=storefront",
         "/audit", "/audit?subject=policy:none&actor=x", "/audit/evidence",
         "/policies", $"/policies/{TeamSite.Policy}", $"/policies/{TeamSite.Policy}/edit", "/new-policy", "/freezes", "/freezes/new",
-        site.Schedule, site.Schedule + "/remove", site.OccurrenceLift,
+        $"/policies/{TeamSite.Policy}/delete", site.Schedule, site.Schedule + "/remove", site.OccurrenceLift,
         "/people", "/people" + User, "/people/invite", "/people/account" + User, "/people/data" + User,
         "/people/reset" + User, "/people/deactivate" + User, "/people/edit?login=octocat",
         "/groups", "/groups/members?group=security", "/keys", "/keys/new", "/agents", "/deliveries", "/deliveries?status=sent",

@@ -19,6 +19,9 @@ public sealed record AdminLogFilter(int Limit)
     /// <summary>Also selects the entries in which this subject joins or leaves a group.</summary>
     public string? Subject { get; init; }
 
+    /// <summary>The administration request that permitted the changes.</summary>
+    public Guid? ApprovalId { get; init; }
+
     /// <summary>Selects only lower positions.</summary>
     public long? Before { get; init; }
 }

@@ -12,6 +12,10 @@ public interface IRecentDeliveries
     /// <param name="after">The last delivery of the previous page; null for the first page.</param>
     Task<IReadOnlyList<DeliveryRecord>> ListAsync(DeliveryStatus? status, string? channel, int limit, PageKey? after, CancellationToken cancellationToken);
 
+    /// <summary>Like <see cref="IDeliveryLog.RetryAsync"/>, but changes nothing unless the delivery has failed.</summary>
+    /// <returns>True if this call queued the delivery.</returns>
+    Task<bool> RetryIfFailedAsync(Guid id, CancellationToken cancellationToken);
+
     /// <summary>Summarizes the failed deliveries that were created within <see cref="DeliveryFailures.Window"/>.</summary>
     /// <param name="channels">The configured channels. A group needs no address for any other.</param>
     Task<DeliveryFailures> FailuresAsync(IEnumerable<string> channels, CancellationToken cancellationToken);

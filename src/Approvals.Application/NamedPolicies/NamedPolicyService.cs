@@ -160,7 +160,7 @@ public sealed class NamedPolicyService(
     }
 
     /// <summary>A freeze covers policies by name, so it would not cover the policy that replaces a deleted one.</summary>
-    internal async Task<Refusal?> RefusalOfDeletionAsync(string name, CancellationToken cancellationToken)
+    public async Task<Refusal?> RefusalOfDeletionAsync(string name, CancellationToken cancellationToken)
     {
         var weekly = schedules is null ? [] : await schedules.ListAsync(cancellationToken).ConfigureAwait(false);
         if (weekly.Any(schedule => schedule.Policies is not null && schedule.CoversPolicy(name)))

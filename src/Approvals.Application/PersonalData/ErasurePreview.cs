@@ -10,7 +10,11 @@ public sealed class ErasurePreview(IPersonalDataStore store, PersonSearch search
     private static readonly TimeSpan SummaryTime = TimeSpan.FromSeconds(5);
 
     /// <summary>The result that a portion of the erasure would have.</summary>
-    public async Task<PersonErasure> DryRunAsync(Principal person, Guid? after, CancellationToken cancellationToken)
+    public Task<PersonErasure> DryRunAsync(Principal person, Guid? after, CancellationToken cancellationToken) =>
+        DryRunAsync(person, after, approvalId: null, cancellationToken);
+
+    /// <param name="approvalId">The administration request that permits the erasure, which therefore skips it.</param>
+    internal async Task<PersonErasure> DryRunAsync(Principal person, Guid? after, Guid? approvalId, CancellationToken cancellationToken)
     {
         var tally = new ErasureTally(hold);
         var names = await search.NamesOfAsync(person, cancellationToken);
@@ -18,7 +22,8 @@ public sealed class ErasurePreview(IPersonalDataStore store, PersonSearch search
             names, after, PersonSearch.Portion,
             match =>
             {
-                tally.Add(match);
+                if (match.Approval.Id != approvalId)
+                    tally.Add(match);
                 return Task.FromResult(!tally.IsFull);
             },
             cancellationToken);

@@ -52,9 +52,9 @@ public sealed class PersonErasureService(
         if (await HolderOfAsync(person, names, token) is { } holder && holder.Id != change.Person?.Id)
             approvalId = await calls.AuthorizeAsync(caller, call, change with { Person = holder }, token);
         // Every portion is logged, because the caller does not have to ask for the last one.
-        var erased = tally.ToErasure(next, []).Erased;
-        await LogAsync(new JsonObject { ["requests"] = erased, ["complete"] = next is null }, CancellationToken.None);
-        return tally.ToErasure(next, next is null ? await RemoveProfileAsync(person, names, token) : []);
+        var activeKeys = next is null ? await KeysOfAsync(names) : [];
+        await LogAsync(ErasureLogEntry.Of(tally.ToErasure(next, []), activeKeys).ToJson(), CancellationToken.None);
+        return tally.ToErasure(next, next is null ? await RemoveProfileAsync(person, names, activeKeys, token) : []);
 
         async Task<bool> VisitAsync(PersonMatch match)
         {
@@ -100,14 +100,23 @@ public sealed class PersonErasureService(
         };
     }
 
+    /// <summary>Cannot be cancelled, because the portion must be logged afterward.</summary>
+    private async Task<List<ApiKey>> KeysOfAsync(IReadOnlyList<Principal> names)
+    {
+        var created = new List<ApiKey>();
+        foreach (var name in names)
+            created.AddRange(await keys.CreatedByAsync(name, CancellationToken.None));
+        return created;
+    }
+
     /// <returns>The policies that name the person, and the person's API keys that keep working.</returns>
     private async Task<List<RemainingData>> RemoveProfileAsync(
-        Principal person, IReadOnlyList<Principal> names, CancellationToken cancellationToken)
+        Principal person, IReadOnlyList<Principal> names, List<ApiKey> activeKeys, CancellationToken cancellationToken)
     {
         var remaining = await preview.PoliciesOfAsync(names, cancellationToken);
+        remaining.AddRange(activeKeys.Select(RemainingData.Key));
         foreach (var name in names)
         {
-            remaining.AddRange((await keys.CreatedByAsync(name, cancellationToken)).Select(RemainingData.Key));
             await store.RemoveProfileAsync(name, cancellationToken);
             // If the directory changes the user meanwhile, the next erasure finds them again.
             if (await directory.FindAsync(name, cancellationToken) is { } user)

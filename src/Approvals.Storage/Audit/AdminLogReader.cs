@@ -21,6 +21,7 @@ internal sealed class AdminLogReader(SqlDatabase database) : IAdminLogReader
         And("at >= @from", "from", filter.From);
         And("at < @to", "to", filter.To);
         And("actor = @actor", "actor", filter.Actor?.Text);
+        And("approval_id = @approvalId", "approvalId", filter.ApprovalId);
         And("(type = @type OR substr(type, 1, length(@type) + 1) = @type || '.')", "type", filter.Type);
         if (filter.Subject is { } subject)
         {

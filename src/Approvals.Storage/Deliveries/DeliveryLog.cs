@@ -73,26 +73,21 @@ internal sealed class DeliveryLog(SqlDatabase database, QueueStarts starts, Time
         new { StuckChannel.OverdueAfter, starts.Current.Outbox, limit = BacklogCounts.MostCounted }, row => row.GetInt64(0),
         cancellationToken);
 
-    public async Task<DeliveryRecord?> RetryAsync(Guid id, string? key, CancellationToken cancellationToken) => (await database.Requests.WriteAsync(
-        // A leased delivery is being sent at this moment, so it is not changed. The lock makes a repeat, which changes nothing, wait for a synchronous standby too.
-        // The operator may have removed the cause of earlier crashes, so the approval's count starts again, and the delivery runs alone.
-        $"""
-        DELETE FROM disabled_destinations WHERE EXISTS (
-          SELECT 1 FROM approval_notifications n
-          WHERE n.id = @id AND n.channel = disabled_destinations.channel AND n.destination = disabled_destinations.destination AND {keys.IsNew}
-            AND (n.lease_until IS NULL OR n.lease_until <= clock_timestamp()));
-        UPDATE approval_notifications AS n SET isolation = 2
-        WHERE id = @id AND {keys.IsNew} AND (lease_until IS NULL OR lease_until <= clock_timestamp())
-          AND EXISTS (SELECT 1 FROM approval_notifications s WHERE s.approval_id = n.approval_id AND {HasCrashed});
-        UPDATE approval_notifications SET crashes = 0, presumed_crashes = NULL
-        WHERE {HasCrashed} AND approval_id = (
-          SELECT approval_id FROM approval_notifications WHERE id = @id AND {keys.IsNew} AND (lease_until IS NULL OR lease_until <= clock_timestamp()));
-        UPDATE approval_notifications SET status = 'pending', next_attempt_at = clock_timestamp(), schedule_from = attempts, held = false, digest_id = NULL,
-          lease_owner = NULL, lease_until = NULL, retry_key = {keys.WithKey}
-        WHERE id = @id AND {keys.IsNew} AND (lease_until IS NULL OR lease_until <= clock_timestamp());
-        SELECT {Columns} FROM approval_notifications WHERE id = @id {database.Dialect.Lock("FOR UPDATE")}
-        """,
-        new { id, key }, Record, cancellationToken)).SingleOrDefault();
+    public async Task<DeliveryRecord?> RetryAsync(Guid id, string? key, CancellationToken cancellationToken)
+    {
+        // The lock makes a repeat, which changes nothing, wait for a synchronous standby too.
+        var sql = $"""
+            {RetrySql(keys.IsNew, keys.WithKey)};
+            SELECT {Columns} FROM approval_notifications WHERE id = @id {database.Dialect.Lock("FOR UPDATE")}
+            """;
+        return (await database.Requests.WriteAsync(sql, new { id, key }, Record, cancellationToken)).SingleOrDefault();
+    }
+
+    public async Task<bool> RetryIfFailedAsync(Guid id, CancellationToken cancellationToken)
+    {
+        var sql = $"{RetrySql("status = 'failed'", "retry_key")} RETURNING id";
+        return (await database.Requests.WriteAsync(sql, new { id }, _ => true, cancellationToken)).Count > 0;
+    }
 
     public Task EraseTextsAsync(Guid approvalId, CancellationToken cancellationToken)
     {
@@ -105,6 +100,30 @@ internal sealed class DeliveryLog(SqlDatabase database, QueueStarts starts, Time
             WHERE approval_id = @approvalId AND (note IS NOT NULL OR last_error IS NOT NULL OR history IS NOT NULL)
             """,
             new { approvalId }, cancellationToken);
+    }
+
+    /// <summary>
+    /// Leaves a leased delivery unchanged, because it is being sent. The operator may have removed the cause of earlier crashes, so the
+    /// approval's count starts again, and the delivery runs alone.
+    /// </summary>
+    /// <param name="condition">What the delivery must meet to be retried.</param>
+    /// <param name="retryKey">The new value of <c>retry_key</c>.</param>
+    private static string RetrySql(string condition, string retryKey)
+    {
+        var isRetried = $"id = @id AND {condition} AND (lease_until IS NULL OR lease_until <= clock_timestamp())";
+        return $"""
+            DELETE FROM disabled_destinations WHERE EXISTS (
+              SELECT 1 FROM approval_notifications n
+              WHERE {isRetried} AND n.channel = disabled_destinations.channel AND n.destination = disabled_destinations.destination);
+            UPDATE approval_notifications AS n SET isolation = 2
+            WHERE {isRetried} AND EXISTS (SELECT 1 FROM approval_notifications s WHERE s.approval_id = n.approval_id AND {HasCrashed});
+            UPDATE approval_notifications SET crashes = 0, presumed_crashes = NULL
+            WHERE {HasCrashed} AND approval_id = (SELECT approval_id FROM approval_notifications WHERE {isRetried});
+            UPDATE approval_notifications
+            SET status = 'pending', next_attempt_at = clock_timestamp(), schedule_from = attempts, held = false, digest_id = NULL,
+              lease_owner = NULL, lease_until = NULL, retry_key = {retryKey}
+            WHERE {isRetried}
+            """;
     }
 
     private static DeliveryRecord Record(DbDataReader row) => new()

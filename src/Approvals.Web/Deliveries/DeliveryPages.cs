@@ -1,3 +1,4 @@
+using System.Globalization;
 using Approvals.Api.Deliveries;
 using Approvals.Application.Deliveries;
 using Approvals.Application.Reading;
@@ -21,7 +22,9 @@ internal static class DeliveryPages
     {
         var operators = pages.For(Roles.Operator, "operator");
         operators.MapGet("/deliveries", Show);
-        operators.MapForms().MapPost("/deliveries/{id}/retry", Retry);
+        var forms = operators.MapForms();
+        forms.MapPost("/deliveries/{id}/retry", Retry);
+        forms.MapPost("/deliveries/retry", RetryAll);
     }
 
     private static async Task<IResult> Show(
@@ -35,14 +38,32 @@ internal static class DeliveryPages
         var failures = await deliveries.FailuresAsync(channels.Select(channel => channel.Name), aborted);
         return Page.Of<DeliveriesPage>(new DeliveriesModel(query, found, titles, failures, time.GetUtcNow())
         {
-            IsRetried = context.Request.Query.ContainsKey("retried"),
+            Retried = RetriedIn(context.Request),
+            Channels = [.. channels.Select(channel => channel.Name)],
             Stuck = await deliveries.StuckAsync(aborted),
         });
     }
 
-    private static async Task<IResult> Retry(HttpContext context, string id, DeliveryRetries retries) =>
-        Guid.TryParseExact(id, "D", out var delivery)
-        && await retries.RetryAsync(delivery, context.Person(), key: null, context.RequestAborted) is not null
-            ? new SeeOther("/deliveries?retried=true")
-            : Page.Of<ErrorPage>(ErrorModel.Unknown, StatusCodes.Status404NotFound);
+    private static async Task<IResult> Retry(HttpContext context, string id, DeliveryRetries retries)
+    {
+        var channel = ChannelIn(context.Request);
+        if (!Guid.TryParseExact(id, "D", out var delivery)
+            || await retries.RetryAsync(delivery, context.Person(), key: null, context.RequestAborted) is null)
+            return Page.Of<ErrorPage>(ErrorModel.Unknown, StatusCodes.Status404NotFound);
+        return Done(channel, retried: 1);
+    }
+
+    private static async Task<IResult> RetryAll(HttpContext context, BulkDeliveryRetries retries)
+    {
+        var channel = ChannelIn(context.Request);
+        return Done(channel, await retries.RetryFailedAsync(channel, context.Person(), context.RequestAborted));
+    }
+
+    private static string? ChannelIn(HttpRequest request) => DeliveryQuery.Read(request, DeliveryStatus.Failed).Channel;
+
+    private static int? RetriedIn(HttpRequest request) =>
+        int.TryParse(request.Query["retried"], NumberStyles.None, CultureInfo.InvariantCulture, out var count) ? count : null;
+
+    private static SeeOther Done(string? channel, int retried) =>
+        new("/deliveries" + DeliveriesModel.QueryOf(channel).Add("retried", retried.ToString(CultureInfo.InvariantCulture)));
 }

@@ -1,5 +1,6 @@
 using Approvals.Application.Allowances;
 using Approvals.Application.NamedPolicies;
+using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 
@@ -19,6 +20,17 @@ internal sealed class PolicyChanges(
         if (result.Policy is { } saved)
             await CompleteAsync(saved, caller, cancellationToken);
         return result;
+    }
+
+    /// <param name="version">The version that the policy must have.</param>
+    /// <returns>Null if the policy is deleted; otherwise why it is not.</returns>
+    public async Task<Refusal?> DeleteAsync(string name, int version, Caller caller, CancellationToken cancellationToken)
+    {
+        if (await policies.DeleteAsync(name, caller, [version], key: null, cancellationToken) is { } refusal)
+            return refusal;
+        log.LogInformation("{Operator} deleted policy {Policy}", caller.Name.Text, name);
+        await allowances.EndOutdatedAsync(name, caller, cancellationToken);
+        return null;
     }
 
     /// <summary>Ends the allowances that a stored change has made outdated.</summary>

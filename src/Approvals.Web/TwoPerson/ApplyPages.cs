@@ -1,6 +1,8 @@
 using Approvals.Api.PersonalData;
 using Approvals.Application.Accounts;
+using Approvals.Application.Timers;
 using Approvals.Application.TwoPerson;
+using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Http.Addresses;
 using Approvals.Http.Errors;
@@ -10,14 +12,33 @@ using Approvals.Web.Guards;
 using Approvals.Web.Keys;
 using Approvals.Web.PersonalData;
 using Approvals.Web.Rendering;
+using Approvals.Web.Review;
 
 namespace Approvals.Web.TwoPerson;
 
-/// <summary>The Apply button of an administration request. A secret or a report is shown on the page where it usually is.</summary>
+/// <summary>The Apply button of an administration request, and an erasure's result. A secret is shown on its usual page.</summary>
 internal static class ApplyPages
 {
-    public static void MapApplyForm(this RouteGroupBuilder pages) =>
-        pages.For(Roles.Operator, "operator").MapForms().MapPost("/approvals/{id}/apply", Apply);
+    public static void MapApplyPages(this RouteGroupBuilder pages)
+    {
+        var operators = pages.For(Roles.Operator, "operator");
+        operators.MapGet("/approvals/{id}/erasure", ShowErasure);
+        operators.MapForms().MapPost("/approvals/{id}/apply", Apply);
+    }
+
+    private static async Task<IResult> ShowErasure(
+        HttpContext context, ReviewReader reader, IProposalStore store, AppliedErasures erasures, DatabaseClock clock)
+    {
+        if (await reader.FindAsync(context) is not { } proposal
+            || await store.FindAsync(proposal.Id, context.RequestAborted) is not { } state
+            || await erasures.FindAsync(proposal, context.RequestAborted) is not { } erasure)
+            return Page.Of<ErrorPage>(ErrorModel.Unknown, StatusCodes.Status404NotFound);
+        return Page.Of<ErasureResultPage>(new ErasureResultModel($"/approvals/{proposal.Id}", erasure)
+        {
+            IsRunning = state.AppliesItself,
+            CanRepeat = state.IsProposer(proposal, context.Person()) && clock.StatusOf(proposal) == EffectiveStatus.Approved,
+        });
+    }
 
     private static async Task<IResult> Apply(
         HttpContext context, string id, ProposalApplier applier, IProposalStore store, RecentLinks recent)
@@ -36,6 +57,8 @@ internal static class ApplyPages
                     return AccountPages.Done(link.Invitation.Name!, "created");
                 case AppliedChange.LinkEmailed emailed:
                     return AccountPages.Done(emailed.Invitation.Name!, "emailed");
+                case AppliedChange.PersonErased { Erasure.Next: null }:
+                    return new SeeOther(requestPath + "/erasure");
                 case AppliedChange.PersonErased erased:
                     var report = new PersonRequest(erased.Person, null).ViewOf(erased.Erasure);
                     var model = new PeopleModel(erased.Person.Name) { Reason = erased.Reason, Erasure = report };

@@ -47,6 +47,7 @@ internal sealed partial class OperatorActions(LocalSite site, BrowserClient brow
         Protected(
             "POST /keys", "key.created policy.updated",
             s => s.FormAsync("/keys", ("name", "ci"), ("roles", "requester"), ("days", "30"), ("policy", "page"))),
+        Protected("POST /policies/{name}/delete", "policy.deleted", s => s.FormAsync("/policies/page/delete", ("version", "3"))),
         NeverDelayed("DELETE /api/keys/{id}", "key.revoked", s => s.ApiAsync(HttpMethod.Delete, $"/api/keys/{s.Ids["first"]}")),
         NeverDelayed("POST /keys/{id}/revoke", "key.revoked", s => s.FormAsync($"/keys/{s.Ids["second"]}/revoke")),
         NeverDelayed("POST /api/agents/{name}/stop", "key.revoked agent.stopped", s => s.PostAsync("/api/agents/third/stop")),
@@ -123,6 +124,7 @@ internal sealed partial class OperatorActions(LocalSite site, BrowserClient brow
         NeverDelayed(
             "POST /deliveries/{id}/retry", "delivery.retried",
             async s => await s.FormAsync($"/deliveries/{await s.FindDeliveryAsync()}/retry")),
+        NeverDelayed("POST /deliveries/retry", "delivery.retried", s => s.RetryFailedAsync()),
         Protected("POST /api/approvals/{id}/erase", "request.erased", s => s.PostAsync($"/api/approvals/{s.Ids["request"]}/erase", Reason)),
         NeverDelayed(
             "POST /deployments/hide", "deployment.hidden", async s => await s.FormAsync("/deployments/hide", await s.DeployAsync())),
@@ -221,6 +223,14 @@ internal sealed partial class OperatorActions(LocalSite site, BrowserClient brow
         var response = await site.CallAsync(Requester, HttpMethod.Post, "/api/approvals", body);
         response.Status.ShouldBe(201, response.Text);
         return ("service", "shop");
+    }
+
+    /// <summary>Marks only finished deliveries as failed, because the server may still change the others.</summary>
+    private async Task<BrowserResponse> RetryFailedAsync()
+    {
+        const string Sql = "UPDATE approval_notifications SET status = 'failed' WHERE status <> 'pending' RETURNING 1";
+        await Eventually.Async(async () => await site.SqlAsync(Sql) is not null, because: "no delivery has finished");
+        return await FormAsync("/deliveries/retry");
     }
 
     private async Task<string> FindDeliveryAsync()

@@ -119,6 +119,55 @@ public sealed class AutomaticApplyTests(AdminSite admin) : IClassFixture<AdminSi
         await ShowsAsync(pat, request["/api".Length..], "hasn't been applied. Its proposer can apply it, unless");
     }
 
+    [Fact]
+    public async Task Policy_is_deleted_when_the_deletion_is_approved()
+    {
+        using var del = await admin.JoinAsync("del@example.com");
+        await admin.ApproveAndApplyAsync(await admin.PutPolicyAsync("retired", min: 1));
+        (await del.TextAsync("/policies/retired/delete")).ShouldContain("Request approval");
+        var proposal = await ProposeAsync(del, "/policies/retired/delete", ("version", "1"));
+        (await del.GetAsync("/api/policies/retired")).Status.ShouldBe(200);
+
+        await ApplyAsync(del, proposal);
+
+        (await del.GetAsync("/api/policies/retired")).Status.ShouldBe(404);
+    }
+
+    [Fact]
+    public async Task Result_of_an_erasure_says_what_it_did_and_what_is_left_without_running_it_again()
+    {
+        const string Name = "gone@example.com";
+        using var eve = await admin.JoinAsync("eraser@example.com");
+        using var gone = await admin.JoinAsync(Name);
+        var key = await ProposeAsync(gone, "/keys", ("name", "left-behind"), ("roles", "requester"));
+        await admin.ApproveAsync("/api" + key);
+        (await LocalSite.SubmitAsync(gone, key + "/apply")).Status.ShouldBe(200);
+        await admin.PostAsync(LocalSite.Operator, await admin.Site.AskAsync("user:" + Name) + "/cancel");
+        var pending = await admin.Site.AskAsync("user:" + Name, "user:other@example.com");
+        var proposal = await ProposeAsync(eve, "/people/erase", ("name", Name), ("reason", "Asked"), ("confirmed", "yes"));
+        await ApplyAsync(eve, proposal);
+        var result = proposal + "/erasure";
+        await ShowsAsync(eve, result, "The person was removed from");
+        var entries = await CountEntriesAsync();
+
+        var page = await eve.GetAsync(result);
+
+        (await eve.GetAsync(proposal)).Text.ShouldContain($"href=\"{result}\"");
+        page.VisibleText().ShouldContain("The person was removed from 3 requests.");
+        page.Text.ShouldMatch($"href=\"{pending["/api".Length..]}\"[^>]*>Deploy<");
+        page.VisibleText().ShouldContain("API key left-behind");
+        page.VisibleText().ShouldNotContain("Run the erasure again", Case.Sensitive);
+        (await CountEntriesAsync()).ShouldBe(entries);
+
+        await admin.PostAsync(LocalSite.Operator, pending + "/cancel");
+        page = await eve.GetAsync(result);
+        page.VisibleText().ShouldContain("1 decided request still mentions the person.");
+        var repeated = await LocalSite.FollowAsync(eve, await eve.SubmitAsync(page, proposal + "/apply"));
+        repeated.VisibleText().ShouldContain("The person was removed from 4 requests.");
+
+        Task<object?> CountEntriesAsync() => admin.Site.SqlAsync("SELECT count(*) FROM admin_log WHERE type = 'person.erased'");
+    }
+
     private async Task ApplyAsync(BrowserClient browser, params string[] pages)
     {
         foreach (var page in pages)

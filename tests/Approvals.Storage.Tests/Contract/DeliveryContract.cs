@@ -232,6 +232,21 @@ public abstract class DeliveryContract : JournalContract
     }
 
     [Fact]
+    public async Task Concurrent_retries_of_failures_queue_a_failed_delivery_once_and_never_a_sent_one()
+    {
+        await CreatedAsync();
+        var both = (await PlanAsync("left")).Leased;
+        await Queue.WriteOutcomesAsync("left", [Sent(both[0]), Failed(both[1])], default);
+        var deliveries = Services.GetRequiredService<IRecentDeliveries>();
+
+        var queued = await Task.WhenAll(both.Concat(both).Select(delivery => deliveries.RetryIfFailedAsync(delivery.Id, default)));
+
+        queued.Count(isQueued => isQueued).ShouldBe(1);
+        (await StatusAsync(both[0])).ShouldBe(DeliveryStatus.Sent);
+        (await StatusAsync(both[1])).ShouldBe(DeliveryStatus.Pending);
+    }
+
+    [Fact]
     public async Task Repeated_failure_does_not_end_the_next_lease_of_the_same_node()
     {
         await CreatedAsync();
