@@ -39,10 +39,7 @@ public sealed record AdminLogRow(AdminRow Entry, AdminPayload? Payload, Sentence
         return new AdminLogRow(entry, payload, AdminLogText.Of(entry, payload))
         {
             Policy = PolicyStates.Read(entry.Subject, payload?.Before, payload?.After),
-            Changes = isMembership ? [] : [.. AdminFieldChange.Between(payload?.Before, payload?.After).Where(IsReadable)],
+            Changes = isMembership ? [] : AdminFieldChange.Between(payload?.Before, payload?.After),
         };
     }
-
-    /// <summary>No other page shows the IDs of keys, freezes and schedules. The export keeps them.</summary>
-    private static bool IsReadable(AdminFieldChange change) => change.Field is not ("id" or "schedule" or "exemptFromFreezes");
 }

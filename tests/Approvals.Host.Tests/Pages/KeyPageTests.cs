@@ -50,13 +50,12 @@ public sealed partial class KeyPageTests(SharedBrowserTestHost shared)
         var form = await root.GetAsync($"{NewKey}?replaces={old.GetProperty("id")}");
         var made = await root.SubmitAsync(form, Page);
 
-        made.VisibleText().ShouldContain($"doesn't replace this service's other keys: {old.GetProperty("prefix")}…");
+        made.VisibleText().ShouldContain($"doesn't replace this service's other keys ({old.GetProperty("prefix")}…)");
         var keys = (await root.GetAsync("/api/keys")).Json.GetProperty("items").EnumerateArray()
             .Where(key => key.GetProperty("name").GetString() == "rotated-bot").ToList();
         keys.Count.ShouldBe(2);
         foreach (var field in (string[])["roles", "groups", "agent"])
             keys[1].GetProperty(field).GetRawText().ShouldBe(keys[0].GetProperty(field).GetRawText());
-        (await root.TextAsync("/audit?subject=service:rotated-bot")).ShouldNotContain($"{old.GetProperty("id")}");
     }
 
     [Fact]

@@ -22,7 +22,7 @@ public sealed class PolicyEditorEnvironmentChangeTests(SharedBrowserTestHost sha
         await editor.ClickAsync("save");
 
         editor.Page.Status.ShouldBe(409);
-        editor.Text.ShouldContain("cannot change while request");
+        editor.Page.Text.ShouldMatch(@"cannot change while <a href=""/approvals/[0-9a-f-]{36}"">another request</a> is running");
         (await requester.CallAsync(HttpMethod.Post, running + "/result", new { outcome = "succeeded" })).Status.ShouldBe(200);
         await editor.SaveAsync();
         await editor.ShouldHaveStoredAsync("environment", "'production'");
