@@ -236,7 +236,7 @@ public abstract class DeliveryContract : JournalContract
     {
         await CreatedAsync();
         var both = (await PlanAsync("left")).Leased;
-        await Queue.WriteOutcomesAsync("left", [Sent(both[0]), Failed(both[1])], default);
+        await Queue.WriteOutcomesAsync("left", [Sent(both[0]), Failed(both[1]) with { Status = DeliveryStatus.Failed }], default);
         var deliveries = Services.GetRequiredService<IRecentDeliveries>();
 
         var queued = await Task.WhenAll(both.Concat(both).Select(delivery => deliveries.RetryIfFailedAsync(delivery.Id, default)));
