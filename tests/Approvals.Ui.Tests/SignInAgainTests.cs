@@ -128,7 +128,7 @@ public sealed class SignInAgainTests(SignInAgainTests.SiteWithClock site) : ICla
 
     private async Task ExpectSavedAsync(IPage page, string policy)
     {
-        await page.WaitForURLAsync(url => url.StartsWith($"{site.First.Url}/policies/{policy}?saved=true", StringComparison.Ordinal));
+        await page.WaitForURLAsync(url => url.StartsWith($"{site.First.Url}/policies/{policy}?done=saved", StringComparison.Ordinal));
         await Expect(page.Locator("main")).ToContainTextAsync("Typed before the sign-in");
     }
 

@@ -36,7 +36,7 @@ internal static class AccountPages
     private static async Task<IResult> Show(HttpContext context, string? name, string? done, RecentLinks recent)
     {
         var account = UserNames.Parse(name);
-        var link = account is not null && done == "created" && context.Person().Is(Roles.Operator)
+        var link = account is not null && context.Request.Query.ContainsKey("link") && context.Person().Is(Roles.Operator)
             ? await recent.FindAsync(context, account)
             : null;
         if (link is not null)
@@ -109,7 +109,7 @@ internal static class AccountPages
         if (await invitations.IssueAsync(spec, context.Person(), isEmailed: false, context.RequestAborted) is not { } issued)
             return null;
         services.GetRequiredService<RecentLinks>().Remember(context, issued);
-        return Done(spec.Name, "created");
+        return new SeeOther(AccountText.PathToLink(spec.Name));
     }
 
     internal static SeeOther Done(Principal account, string done) => new($"{AccountText.PathOf(account)}&done={done}");

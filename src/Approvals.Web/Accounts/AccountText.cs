@@ -19,6 +19,9 @@ internal static class AccountText
 
     public static string PathOf(Principal name) => "/people/account" + QueryString.Create("name", name.Text);
 
+    /// <summary>The account's page with the link that the operator has just created, for as long as that link is valid.</summary>
+    public static string PathToLink(Principal name) => PathOf(name) + "&link=new";
+
     /// <summary>The name keeps its prefix only if it could otherwise be read as another principal.</summary>
     public static string DataPathOf(Principal name) =>
         "/people/data" + QueryString.Create("name", name.Name.Contains(':', StringComparison.Ordinal) ? name.Text : name.Name);

@@ -62,8 +62,8 @@ internal static class DeliveryPages
     private static string? ChannelIn(HttpRequest request) => DeliveryQuery.Read(request, DeliveryStatus.Failed).Channel;
 
     private static int? RetriedIn(HttpRequest request) =>
-        int.TryParse(request.Query["retried"], NumberStyles.None, CultureInfo.InvariantCulture, out var count) ? count : null;
+        int.TryParse(request.Query[FormResult.Parameter], NumberStyles.None, CultureInfo.InvariantCulture, out var count) ? count : null;
 
     private static SeeOther Done(string? channel, int retried) =>
-        new("/deliveries" + DeliveriesModel.QueryOf(channel).Add("retried", retried.ToString(CultureInfo.InvariantCulture)));
+        new("/deliveries" + DeliveriesModel.QueryOf(channel).Add(FormResult.Parameter, retried.ToString(CultureInfo.InvariantCulture)));
 }

@@ -14,7 +14,7 @@ namespace Approvals.Web.Desk;
 public sealed record ListOrigin(string Path, string Label, string NavigationKey)
 {
     /// <summary>These parameters ask for single rows, or report the result of a form, which should not be shown again.</summary>
-    private static readonly string[] NotFilters = ["ids", "done", "retried", "stopped"];
+    private static readonly string[] NotFilters = ["ids", FormResult.Parameter];
 
     /// <summary>The query that names this list in the URL of a request.</summary>
     public QueryString Query => QueryString.Create(ListLink.Parameter, Path);

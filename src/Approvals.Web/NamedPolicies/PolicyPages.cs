@@ -40,7 +40,7 @@ internal static class PolicyPages
             Warnings = warnings,
             CanEdit = context.Person().Is(Roles.Operator),
             ReadsEverything = context.Person().ReadsEverything,
-            IsSaved = context.Request.Query.ContainsKey("saved"),
+            IsSaved = context.Request.Query.ContainsKey(FormResult.Parameter),
         });
     }
 }

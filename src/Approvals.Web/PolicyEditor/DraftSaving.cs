@@ -38,7 +38,7 @@ internal sealed class DraftSaving(
         if (result.Policy is null)
             return await ResolveConflictAsync(context, form, model, draft);
         if (isSaving)
-            return new SeeOther(await ChecklistPages.NextAfterSavingAsync(context) ?? $"/policies/{model.Name}?saved=true");
+            return new SeeOther(await ChecklistPages.NextAfterSavingAsync(context) ?? $"/policies/{model.Name}?done=saved");
 
         var review = await ReviewAsync(context, result.Policy);
         return await view.RenderAsync(context, model with { Review = review });

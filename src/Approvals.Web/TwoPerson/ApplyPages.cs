@@ -54,7 +54,7 @@ internal static class ApplyPages
                     return await KeyPages.ShowCreatedAsync(context, key.Created, warnings: []);
                 case AppliedChange.LinkIssued { Link: var link }:
                     recent.Remember(context, link);
-                    return AccountPages.Done(link.Invitation.Name!, "created");
+                    return new SeeOther(AccountText.PathToLink(link.Invitation.Name!));
                 case AppliedChange.LinkEmailed emailed:
                     return AccountPages.Done(emailed.Invitation.Name!, "emailed");
                 case AppliedChange.PersonErased { Erasure.Next: null }:

@@ -229,7 +229,7 @@ public sealed class GetStartedTests : IAsyncLifetime
     {
         await SubmitAsync(ann, "/setup/dismiss");
 
-        (await SaveTemplateAsync(ann)).Header("Location").ShouldBe("/policies/production-deploy?saved=true");
+        (await SaveTemplateAsync(ann)).Header("Location").ShouldBe("/policies/production-deploy?done=saved");
         (await ann.GetAsync("/setup")).Header("Location").ShouldBe("/");
     }
 

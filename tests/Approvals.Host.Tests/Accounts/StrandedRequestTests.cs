@@ -110,7 +110,7 @@ public sealed class StrandedRequestTests
             page => page.ShouldNotContain("Plain"));
         var report = await ann.SubmitAsync(question, "/people/reset", ("to", Carl), ("requests", replaced.Split('/')[^1]));
         report.VisibleText().ShouldContain("First strict Replaced by carl");
-        var account = await ann.GetAsync($"/people/account?name={Bob}&done=created");
+        var account = await ann.GetAsync($"/people/account?name={Bob}&link=new");
         var link = new Uri(account.Text.Split("id=\"new-link\">")[1].Split('<')[0]).AbsolutePath;
         using var browser = site.Host.Visitor();
         (await SubmitAsync(browser, link, ("password", OtherPassword))).Status.ShouldBe(303);

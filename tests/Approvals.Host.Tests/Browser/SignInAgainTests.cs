@@ -35,7 +35,7 @@ public sealed class SignInAgainTests
         (await SubmitAsync(ann, "/new-policy", [.. draft, ("action", "save")])).Status.ShouldBe(403);
         (await ann.GetAsync("/api/policies/late")).Status.ShouldBe(404);
 
-        (await ann.SignInAgainAsync(wrong, Password)).Header("Location").ShouldBe("/policies/late?saved=true");
+        (await ann.SignInAgainAsync(wrong, Password)).Header("Location").ShouldBe("/policies/late?done=saved");
         (await ann.GetAsync("/api/policies/late")).Text.ShouldContain(Bob);
         (await site.CallAsync(token, HttpMethod.Get, "/api/me")).Status.ShouldBe(200);
     }

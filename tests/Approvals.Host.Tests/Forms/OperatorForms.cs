@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Forms;
 
@@ -28,6 +29,8 @@ internal static class OperatorForms
         ["/people/edit"] = EditAccountAsync,
         ["/new-policy"] = site => Task.FromResult(SavePolicy(site, "created", "/new-policy")),
         ["/policies/{name}/edit"] = EditPolicyAsync,
+        ["/policies/{name}/delete"] = DeletePolicyAsync,
+        ["/deliveries/retry"] = RetryDeliveriesAsync,
         ["/deployments/hide"] = site => SetHiddenAsync(site, "hide", "show"),
         ["/deployments/show"] = site => SetHiddenAsync(site, "show", "hide"),
     };
@@ -174,6 +177,30 @@ internal static class OperatorForms
         return SavePolicy(site, "edited", "/policies/edited/edit") with { Undo = UndoAsync };
 
         Task UndoAsync() => site.PutAsync("/api/policies/edited", new { approvers = (string[])["user:" + FormSite.Root] });
+    }
+
+    private static async Task<FormUse> DeletePolicyAsync(FormSite site)
+    {
+        const string Path = "/policies/deleted/delete";
+        await UndoAsync();
+        return new FormUse(Path, Path, async () => 1 - await CountPoliciesAsync(site, "deleted")) { Undo = UndoAsync, MayBeOutdated = true };
+
+        Task UndoAsync() => site.PutAsync("/api/policies/deleted", Policy);
+    }
+
+    private static async Task<FormUse> RetryDeliveriesAsync(FormSite site)
+    {
+        var request = await site.AskAsync(new { title = "Deploy", approvers = (string[])["user:" + Bob] });
+        var rows = $"approval_id = '{request.Split('/')[^1]}'";
+        await FailAsync();
+        var retried = $"approval_notifications WHERE {rows} AND status <> 'failed'";
+        return new FormUse("/deliveries", "/deliveries/retry", () => site.CountRowsAsync(retried)) { Undo = FailAsync };
+
+        Task FailAsync()
+        {
+            var sql = $"UPDATE approval_notifications SET status = 'failed' WHERE {rows} AND status = 'sent' RETURNING 1";
+            return Eventually.Async(async () => await site.Site.SqlAsync(sql) is not null, because: "the delivery has not finished");
+        }
     }
 
     private static async Task<int> CountPoliciesAsync(FormSite site, string name)

@@ -147,7 +147,8 @@ public sealed class PickerTests(PickerSite team) : IClassFixture<PickerSite>
     [Fact]
     public async Task Account_page_points_out_a_group_that_no_one_else_is_in()
     {
-        var page = await team.Olga.GetAsync("/people/account?name=ann@example.com&done=saved");
+        var form = await team.Olga.GetAsync("/people/account?name=ann@example.com");
+        var page = await LocalSite.FollowAsync(team.Olga, await team.Olga.SubmitAsync(form, "/people/edit"));
         page.VisibleText().ShouldContain("No one else is in “cn=legal,dc=example” yet.");
         page.VisibleText().ShouldNotContain("spelling");
         page.Text.ShouldMatch("No one else is in <span class=\"chip\"><span [^>]*aria-label=\"group\"");

@@ -29,7 +29,8 @@ public sealed class DeletePolicyTests(SharedBrowserTestHost shared)
         page.VisibleText().ShouldContain("The keys of doomed-only can't create any request");
         page.VisibleText().ShouldContain("The keys of doomed-both can use only the other policies");
         clicks.Select(click => click.Header("Location")).ShouldAllBe(path => path == "/policies/doomed");
-        var deleted = await root.TextAsync("/policies/doomed?saved=true");
+        (await root.GetAsync("/policies/doomed?done=saved")).Header("Location").ShouldBe("/policies/doomed");
+        var deleted = await root.TextAsync("/policies/doomed");
         deleted.ShouldContain("This policy has been deleted");
         deleted.ShouldNotContain("Policy saved");
         (await root.GetAsync("/api/policies/doomed")).Status.ShouldBe(404);

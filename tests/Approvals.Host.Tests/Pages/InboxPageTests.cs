@@ -59,7 +59,7 @@ public sealed class InboxPageTests(SharedBrowserTestHost shared)
     [InlineData("/notifications?unread=true", "/notifications?unread=true", "Notifications")]
     [InlineData("/requests", "/requests", "My requests")]
     [InlineData("/statistics?days=7", "/statistics?days=7", "Statistics")]
-    [InlineData("/deliveries?retried=1", "/deliveries", "Deliveries")]
+    [InlineData("/deliveries?done=1", "/deliveries", "Deliveries")]
     [InlineData("/agents", "/agents", "Agents")]
     [InlineData("/policies/refunds", "/policies/refunds", "refunds")]
     public async Task Request_from_a_list_leads_back_to_it_and_has_no_queue(string back, string path, string label)
