@@ -90,7 +90,7 @@ public sealed record OutgoingMessage
     public SilenceOutcome? Forecast { get; init; }
 
     /// <summary>The time zone that the recipient has saved; UTC for others, and for places that several people read.</summary>
-    public TimeZoneInfo TimeZone { get; init; } = TimeZoneInfo.Utc;
+    public NamedTimeZone TimeZone { get; init; } = NamedTimeZone.Utc;
 
     /// <summary>
     /// True when the full message crashed a node or could not be rendered. The channel must then send only the title and the link, without a way to vote.

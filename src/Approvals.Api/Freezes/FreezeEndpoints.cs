@@ -74,7 +74,7 @@ internal static class FreezeEndpoints
         return JsonAnswer.Of(new ReleaseList(items, preview.Total, items.ConvertAll(NoticesOf), preview.Note));
 
         IReadOnlyList<string> NoticesOf(ApprovalView item) =>
-            [.. preview.Notices[item.Id].Select(notice => notice.Text(at => LocalTime.Text(at, TimeZoneInfo.Utc)))];
+            [.. preview.Notices[item.Id].Select(notice => notice.Text(at => LocalTime.Text(at, NamedTimeZone.Utc)))];
     }
 
     private static async Task<Results<NoContent, Problem>> Lift(ChangeRequest request, FreezeService freezes)

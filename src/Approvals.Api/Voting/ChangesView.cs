@@ -20,7 +20,7 @@ public sealed record ChangesView(
         return new ChangesView(summary, own, Masked(changes.Added), Masked(changes.Removed), notes, link, warning, changes.IsOldBuild);
     }
 
-    private static string TextOf(RequestNotice notice) => notice.Text(at => LocalTime.Text(at, TimeZoneInfo.Utc));
+    private static string TextOf(RequestNotice notice) => notice.Text(at => LocalTime.Text(at, NamedTimeZone.Utc));
 
     private static List<SourceCommit> Masked(ComparisonSide side) => [.. side.Commits.Select(Masked)];
 

@@ -57,7 +57,7 @@ internal static class VotingEndpoints
         var facts = RequestFacts.Of(approval.Request, request.Context.RequestAborted);
         var note = actions.Approve.IsOpen ? await notes.FindAsync(approval, request.Caller, request.Context.RequestAborted) : null;
         var notices = await reading.ReadAsync(approval, request.Caller, request.Context.RequestAborted);
-        var isWarning = notices.ToLookup(notice => notice.IsWarning, notice => notice.Text(at => LocalTime.Text(at, TimeZoneInfo.Utc)));
+        var isWarning = notices.ToLookup(notice => notice.IsWarning, notice => notice.Text(at => LocalTime.Text(at, NamedTimeZone.Utc)));
         List<string> routine = [.. isWarning[false].Prepend(note).OfType<string>()];
         var allNotes = routine.Count == 0 ? null : string.Join(' ', routine);
         return JsonAnswer.Of(new VoteWarning(warned.Approve.Warning, facts.Warnings, allNotes, [.. isWarning[true]]));
@@ -71,7 +71,7 @@ internal static class VotingEndpoints
             return Problems.NotFound;
         var aborted = request.Context.RequestAborted;
         var notices = await reading.ReadAsync(approval, request.Caller, aborted);
-        var content = ContentView.Of(new RequestContent(approval.Request, notices, Markdown.Split, TimeZoneInfo.Utc, aborted));
+        var content = ContentView.Of(new RequestContent(approval.Request, notices, Markdown.Split, NamedTimeZone.Utc, aborted));
         var atDeadline = SilenceRule.AppliesTo(approval)
             ? new RequestSummary(approval, approval.UpdatedAt).AtDeadline(await forecasts.FindAsync(approval, aborted)).ToString()
             : null;

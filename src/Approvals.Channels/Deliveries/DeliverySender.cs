@@ -268,17 +268,17 @@ internal sealed class DeliverySender : ReceiveActor
     }
 
     /// <summary>A message is worth more than its time zone, so one that cannot be read is left out.</summary>
-    private async Task<TimeZoneInfo> TimeZoneOfAsync(LeasedDelivery delivery)
+    private async Task<NamedTimeZone> TimeZoneOfAsync(LeasedDelivery delivery)
     {
         if (!Principal.TryParse(delivery.Recipient, out var person) || !person.IsUser || services.Rules.IsForEverybody(delivery))
-            return TimeZoneInfo.Utc;
+            return NamedTimeZone.Utc;
         try
         {
-            return LocalTime.Zone((await services.Preferences.FindAsync(person, CancellationToken.None)).TimeZone) ?? TimeZoneInfo.Utc;
+            return LocalTime.Zone((await services.Preferences.FindAsync(person, CancellationToken.None)).TimeZone) ?? NamedTimeZone.Utc;
         }
         catch (JournalException)
         {
-            return TimeZoneInfo.Utc;
+            return NamedTimeZone.Utc;
         }
     }
 

@@ -58,7 +58,7 @@ internal static class SlackDialog
     public static JsonObject Plain(string text) => new() { ["type"] = "plain_text", ["emoji"] = false, ["text"] = text };
 
     private static string TextOf(RequestNotice notice) =>
-        (notice.IsWarning ? "⚠️ " : "") + notice.Text(at => LocalTime.Text(at, TimeZoneInfo.Utc));
+        (notice.IsWarning ? "⚠️ " : "") + notice.Text(at => LocalTime.Text(at, NamedTimeZone.Utc));
 
     private static JsonObject Modal(Verdict verdict, SlackQuestion question, List<JsonNode> blocks) => new()
     {

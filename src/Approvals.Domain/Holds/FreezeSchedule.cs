@@ -27,7 +27,7 @@ public sealed record FreezeSchedule : FreezeTerms
 
     /// <summary>The current occurrence and those that start within the <see cref="Horizon"/>, earliest first.</summary>
     /// <remarks>A local time that is skipped or occurs twice is read in the way that makes the freeze longer.</remarks>
-    /// <returns>An empty list if this machine does not know the time zone.</returns>
+    /// <returns>An empty list if this version does not know the time zone.</returns>
     public IReadOnlyList<Freeze> OccurrencesAt(DateTimeOffset now)
     {
         if (LocalTime.Zone(TimeZone) is not { } zone)
@@ -46,7 +46,7 @@ public sealed record FreezeSchedule : FreezeTerms
         ];
     }
 
-    private Freeze OccurrenceOf(WeeklySpan span, DateTime monday, TimeZoneInfo zone, DateTimeOffset now)
+    private Freeze OccurrenceOf(WeeklySpan span, DateTime monday, NamedTimeZone zone, DateTimeOffset now)
     {
         var localStart = monday.AddMinutes(span.From.Minute);
         var start = LocalTime.EarliestInstant(localStart, zone);

@@ -14,7 +14,7 @@ internal static class PolicyTimeZone
         if (policy.TimeZone is null)
             errors.Add("timeZone", "A condition on the time requires a time zone, such as Europe/Berlin.", when: policy.UsesLocalTime());
         else if (LocalTime.FindError(policy.TimeZone) is { } error)
-            errors.Add("timeZone", LocalTime.Zones.Count > 1 ? error : "The server has no time zone data. Install tzdata, or use UTC.");
+            errors.Add("timeZone", error);
     }
 
     /// <param name="start">The request's start time; null if it has none.</param>

@@ -9,20 +9,14 @@ namespace Approvals.Domain.Preferences;
 /// </summary>
 public static class LocalTime
 {
-    private const int MaxName = 100;
+    private static readonly Lazy<IReadOnlyList<string>> Names =
+        new(() => [.. NamedTimeZone.LocationNames.Append(NamedTimeZone.Utc.Id).Order(StringComparer.Ordinal)]);
 
-    /// <summary>Files beside the IANA database that the system would open under these names. Their content depends on the machine.</summary>
-    private static readonly string[] NoZones = ["localtime", "posixrules", "Factory"];
+    /// <summary>Names that people can choose from, in order. <see cref="Zone"/> also accepts legacy names.</summary>
+    public static IReadOnlyList<string> Zones => Names.Value;
 
-    /// <summary>Names that people can choose from, in order. <see cref="Zone"/> accepts a few more.</summary>
-    public static IReadOnlyList<string> Zones => Names.All;
-
-    /// <summary>
-    /// The time zone with this name; null if there is none. Only the exact spelling is accepted, because whether the system accepts another one
-    /// depends on earlier look-ups.
-    /// </summary>
-    public static TimeZoneInfo? Zone(string? name) =>
-        name is { Length: > 0 and <= MaxName } && IsName(name) && TimeZoneInfo.TryFindSystemTimeZoneById(name, out var zone) && zone.HasIanaId && zone.Id == name ? zone : null;
+    /// <summary>The time zone with exactly this name; null if there is none.</summary>
+    public static NamedTimeZone? Zone(string? name) => name is null ? null : NamedTimeZone.Find(name);
 
     /// <summary>
     /// A sentence that says what is wrong with the name, and which name may have been meant. Null if it is the name of a time zone.
@@ -37,60 +31,51 @@ public static class LocalTime
 
     /// <summary>The instant of a local time, in UTC; null if it is outside the range of <see cref="DateTimeOffset"/>.</summary>
     /// <param name="last">Which instant to take if the local time occurs twice: true for the later one.</param>
-    public static DateTimeOffset? Instant(DateTime local, TimeZoneInfo zone, bool last)
+    public static DateTimeOffset? Instant(DateTime local, NamedTimeZone zone, bool last)
     {
-        local = DateTime.SpecifyKind(local, DateTimeKind.Unspecified);
-        var offset = OffsetAt(local, zone, last);
+        var (before, after) = zone.OffsetsAround(local);
+        var offset = last && zone.IsAmbiguousTime(local) ? after : before;
         var ticks = local.Ticks - offset.Ticks;
-        return ticks >= DateTime.MinValue.Ticks && ticks <= DateTime.MaxValue.Ticks ? new DateTimeOffset(ticks, TimeSpan.Zero) : null;
+        return IsInCalendar(ticks) ? new DateTimeOffset(ticks, TimeSpan.Zero) : null;
     }
 
     /// <summary>The earliest instant that a local time can mean. A skipped time is read with the offset from after the change.</summary>
-    internal static DateTimeOffset EarliestInstant(DateTime local, TimeZoneInfo zone)
+    internal static DateTimeOffset EarliestInstant(DateTime local, NamedTimeZone zone)
     {
-        var valid = local;
-        while (zone.IsInvalidTime(valid))
-            valid = valid.AddMinutes(15);
-        return Instant(valid, zone, last: false)!.Value - (valid - local);
+        var (before, after) = zone.OffsetsAround(local);
+        return new DateTimeOffset(local.Ticks - Math.Max(before.Ticks, after.Ticks), TimeSpan.Zero);
     }
 
     /// <summary>The local time of an instant.</summary>
-    public static DateTime ToLocalTime(DateTimeOffset instant, TimeZoneInfo zone) => TimeZoneInfo.ConvertTime(instant, zone).DateTime;
+    public static DateTime ToLocalTime(DateTimeOffset instant, NamedTimeZone zone) => new(instant.UtcTicks + OffsetAt(instant, zone).Ticks);
 
     /// <summary>An instant for people to read: <c>31 Jan 2027, 10:30 UTC+1</c>.</summary>
-    public static string Text(DateTimeOffset instant, TimeZoneInfo zone) => Text(instant, zone, "HH:mm");
+    public static string Text(DateTimeOffset instant, NamedTimeZone zone) => Text(instant, zone, "HH:mm");
 
     /// <summary>Keeps the seconds and their fraction, for a value that approvers decide on.</summary>
-    public static string ExactText(DateTimeOffset instant, TimeZoneInfo zone) =>
+    public static string ExactText(DateTimeOffset instant, NamedTimeZone zone) =>
         Text(instant, zone, instant.Ticks % TimeSpan.TicksPerMinute == 0 ? "HH:mm" : "HH:mm:ss.FFFFFFF");
 
-    private static string Text(DateTimeOffset instant, TimeZoneInfo zone, string clock)
+    private static string Text(DateTimeOffset instant, NamedTimeZone zone, string clock)
     {
-        var local = TimeZoneInfo.ConvertTime(instant, zone);
-        var (hours, minutes) = (local.Offset.Hours, Math.Abs(local.Offset.Minutes));
-        var offset = local.Offset == TimeSpan.Zero ? "" : $"{(local.Offset < TimeSpan.Zero ? '-' : '+')}{Math.Abs(hours)}{(minutes == 0 ? "" : $":{minutes:00}")}";
-        return $"{local.ToString("d MMM yyyy, " + clock, CultureInfo.InvariantCulture)} UTC{offset}";
+        var local = ToLocalTime(instant, zone).ToString("d MMM yyyy, " + clock, CultureInfo.InvariantCulture);
+        var offset = OffsetAt(instant, zone);
+        if (offset == TimeSpan.Zero)
+            return $"{local} UTC";
+
+        var sign = offset < TimeSpan.Zero ? '-' : '+';
+        var format = offset.Minutes == 0 ? "%h" : @"h\:mm";
+        return $"{local} UTC{sign}{offset.ToString(format, CultureInfo.InvariantCulture)}";
     }
 
-    private static TimeSpan OffsetAt(DateTime local, TimeZoneInfo zone, bool last)
+    /// <summary>Falls back to UTC if the local time would be before the year 1 or after the year 9999.</summary>
+    private static TimeSpan OffsetAt(DateTimeOffset instant, NamedTimeZone zone)
     {
-        if (zone.IsAmbiguousTime(local))
-        {
-            var offsets = zone.GetAmbiguousTimeOffsets(local);
-            return last ? offsets.Min() : offsets.Max();
-        }
-
-        // Goes back to a time before the clock was put forward. A quarter of an hour divides every such change.
-        var valid = local;
-        while (zone.IsInvalidTime(valid))
-            valid = valid.AddMinutes(-15);
-        return zone.GetUtcOffset(valid);
+        var offset = zone.GetUtcOffset(instant);
+        return IsInCalendar(instant.UtcTicks + offset.Ticks) ? offset : TimeSpan.Zero;
     }
 
-    private static bool IsName(string name) =>
-        name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '/' or '_' or '-' or '+') && char.IsAsciiLetter(name[0])
-        && !name.Contains("//", StringComparison.Ordinal) && !name.StartsWith("posix/", StringComparison.Ordinal) && !name.StartsWith("right/", StringComparison.Ordinal)
-        && !NoZones.Contains(name);
+    private static bool IsInCalendar(long ticks) => ticks >= DateTime.MinValue.Ticks && ticks <= DateTime.MaxValue.Ticks;
 
     private static bool IsLocationOrUtc(string name) => name.Contains('/', StringComparison.Ordinal) || name == "UTC";
 
@@ -99,21 +84,11 @@ public static class LocalTime
 
     private static string? SuggestionFor(string? name)
     {
-        if (string.IsNullOrWhiteSpace(name) || name.Length > MaxName)
+        if (string.IsNullOrWhiteSpace(name))
             return null;
         var asked = name.Trim().Replace(' ', '_');
         return Zones.FirstOrDefault(zone => string.Equals(zone, asked, StringComparison.OrdinalIgnoreCase))
             ?? Zones.FirstOrDefault(zone => zone.EndsWith("/" + asked, StringComparison.OrdinalIgnoreCase))
-            ?? (TimeZoneInfo.TryConvertWindowsIdToIanaId(name.Trim(), out var iana) ? iana : null);
-    }
-
-    // In its own class, so that the whole database is read only when the list is first needed.
-    private static class Names
-    {
-        public static readonly IReadOnlyList<string> All =
-        [
-            .. TimeZoneInfo.GetSystemTimeZones().Select(zone => zone.Id).Where(IsName)
-                .Where(IsLocationOrUtc).Order(StringComparer.Ordinal),
-        ];
+            ?? NamedTimeZone.NameOfWindowsZone(name.Trim());
     }
 }

@@ -24,7 +24,7 @@ public sealed record NamedValue(string Name, string Text, string? Pointer)
 
     /// <param name="item">An item that is not an artifact.</param>
     /// <param name="zone">The reader's time zone.</param>
-    internal static NamedValue Of(BriefItem item, TimeZoneInfo zone)
+    internal static NamedValue Of(BriefItem item, NamedTimeZone zone)
     {
         return item.Value switch
         {

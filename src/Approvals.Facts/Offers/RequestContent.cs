@@ -25,7 +25,7 @@ public sealed class RequestContent
     /// <param name="cancellationToken">Stops reading the context.</param>
     /// <param name="showsSource">True if the place displays the source's commit, ref and repository beside this content.</param>
     public RequestContent(
-        ApprovalRequest request, IEnumerable<RequestNotice> notices, Func<string, DescriptionParts> readMarkdown, TimeZoneInfo zone,
+        ApprovalRequest request, IEnumerable<RequestNotice> notices, Func<string, DescriptionParts> readMarkdown, NamedTimeZone zone,
         CancellationToken cancellationToken, bool showsSource = false)
     {
         var masked = new SecretMasker(cancellationToken).Mask(request);
@@ -99,7 +99,7 @@ public sealed class RequestContent
 
     private static NamedValue Note(string name, string text) => new(name, text.ReplaceLineEndings(" "), null);
 
-    private static NamedValue[] StartTimeOf(ApprovalRequest request, TimeZoneInfo zone) => request switch
+    private static NamedValue[] StartTimeOf(ApprovalRequest request, NamedTimeZone zone) => request switch
     {
         { NotBefore: { } start, WindowEnd: { } end } =>
             [Note("Start window", $"{LocalTime.Text(start, zone)} to {LocalTime.Text(end, zone)}")],

@@ -155,7 +155,7 @@ internal sealed class FreezeScheduleStore(SqlDatabase database, ILogger<FreezeSc
         foreach (var schedule in schedules.Where(schedule => LocalTime.Zone(schedule.TimeZone) is null))
         {
             logger?.LogError(
-                "The freeze schedule {Id} cannot plan freezes, because this machine lacks the time zone {TimeZone}. Install tzdata",
+                "The freeze schedule {Id} cannot plan freezes, because this version lacks the time zone {TimeZone}. Upgrade the server",
                 schedule.Id, schedule.TimeZone);
         }
 

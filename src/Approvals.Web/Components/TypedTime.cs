@@ -5,7 +5,7 @@ namespace Approvals.Web.Components;
 
 /// <summary>The value of a <see cref="TimeField"/>.</summary>
 /// <param name="Zone">The time zone that the field named. The reader's time zone can change before the form is submitted.</param>
-public sealed record TypedTime(string Text, TimeZoneInfo? Zone)
+public sealed record TypedTime(string Text, NamedTimeZone? Zone)
 {
     private static readonly string[] Formats = ["yyyy-MM-dd'T'HH:mm", "yyyy-MM-dd'T'HH:mm:ss"];
 

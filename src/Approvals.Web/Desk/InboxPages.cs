@@ -5,6 +5,7 @@ using Approvals.Application.Notifications;
 using Approvals.Application.Reading;
 using Approvals.Application.Silence;
 using Approvals.Domain;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Silence;
 using Approvals.Http.Errors;
@@ -48,7 +49,7 @@ internal static class InboxPages
         var next = found.Next is { } end ? (query with { Cursor = Cursor.Write(digest, end) }).Address() : null;
         var now = time.GetUtcNow();
         var groups = query is { Status: ApprovalStatus.Pending, Sort: PendingSort.Deadline }
-            ? QueueGroup.Of(found.Items, now, await ReaderTimeZone.FindAsync(context) ?? TimeZoneInfo.Utc, await context.RequestServices.GetRequiredService<AgentDirectory>().AllAsync())
+            ? QueueGroup.Of(found.Items, now, await ReaderTimeZone.FindAsync(context) ?? NamedTimeZone.Utc, await context.RequestServices.GetRequiredService<AgentDirectory>().AllAsync())
             : [new QueueGroup(null, found.Items)];
         // Who goes on to the next request goes down the page.
         return new InboxModel(query, found with { Items = [.. groups.SelectMany(group => group.Items)] }, next, now)

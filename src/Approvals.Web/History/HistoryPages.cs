@@ -1,6 +1,7 @@
 using Approvals.Api.Reading;
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.Reading;
+using Approvals.Domain.Preferences;
 using Approvals.Http.Errors;
 using Approvals.Http.Queries;
 using Approvals.Web.Guards;
@@ -22,7 +23,7 @@ internal static class HistoryPages
     private static async Task<IResult> Show(HttpContext context, IApprovalReader reader, NamedPolicyService policies, TimeProvider time)
     {
         var zone = await ReaderTimeZone.FindAsync(context);
-        var view = HistoryView.Read(context.Request, PageSize, zone ?? TimeZoneInfo.Utc);
+        var view = HistoryView.Read(context.Request, PageSize, zone ?? NamedTimeZone.Utc);
         if (NamedRows.Ids(context.Request) is { } ids)
         {
             var (person, aborted) = (context.Person(), context.RequestAborted);
@@ -48,7 +49,7 @@ internal static class HistoryPages
             Next = next,
             Now = time.GetUtcNow(),
             IsZoneKnown = zone is not null,
-            Today = DateOnly.FromDateTime(TimeZoneInfo.ConvertTime(time.GetUtcNow(), zone ?? TimeZoneInfo.Utc).DateTime),
+            Today = DateOnly.FromDateTime(LocalTime.ToLocalTime(time.GetUtcNow(), zone ?? NamedTimeZone.Utc)),
             Policies = [.. ((await Part.TryAsync(policies.VisibleAsync(context.Person()))).Value ?? []).Select(policy => policy.Name)],
         });
     }

@@ -68,7 +68,7 @@ public sealed record HistoryView
         || (this with { Sort = HistorySort.Newest, Automatic = AutomaticChoice.Default }).Address() != "/history";
 
     /// <param name="zone">The time zone of the reader.</param>
-    public static HistoryView Read(HttpRequest request, int limit, TimeZoneInfo zone)
+    public static HistoryView Read(HttpRequest request, int limit, NamedTimeZone zone)
     {
         var query = new QueryReader(request);
         var (from, to) = (DayOf(query.Time("from")), DayOf(query.Time("to")));
@@ -115,7 +115,7 @@ public sealed record HistoryView
         };
         var isAboutRuns = view.Service is not null || view.Environment is not null || view.Result is not null;
         view = view with { IsSpecific = isAboutRuns || view.Status.DecidedBy is not null || words.Any(IsId) };
-        var dayZone = view.IsByCreation ? TimeZoneInfo.Utc : zone;
+        var dayZone = view.IsByCreation ? NamedTimeZone.Utc : zone;
         var (start, end) = (StartOf(from, dayZone), to < DateOnly.MaxValue ? StartOf(to.Value.AddDays(1), dayZone) : null);
         return view with
         {
@@ -182,7 +182,7 @@ public sealed record HistoryView
     private static DateOnly? DayOf(DateTimeOffset? at) => at is { } time ? DateOnly.FromDateTime(time.UtcDateTime) : null;
 
     /// <summary>Null without a day, and for a day that begins outside the range of <see cref="DateTimeOffset"/>.</summary>
-    private static DateTimeOffset? StartOf(DateOnly? day, TimeZoneInfo zone) => day is { } date ? LocalTime.Instant(date.ToDateTime(TimeOnly.MinValue), zone, last: false) : null;
+    private static DateTimeOffset? StartOf(DateOnly? day, NamedTimeZone zone) => day is { } date ? LocalTime.Instant(date.ToDateTime(TimeOnly.MinValue), zone, last: false) : null;
 
     private static string? Instant(DateTimeOffset? at) => at is { } time ? DisplayText.Iso(time) : null;
 

@@ -1,5 +1,6 @@
 using Approvals.Application.Keys;
 using Approvals.Domain;
+using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Web.Inbox;
@@ -19,7 +20,7 @@ public sealed record QueueGroup(string? Name, IReadOnlyList<Approval> Items)
     /// <summary>The groups of a list in the order of deadlines, by their first request. Those without a request are left out.</summary>
     /// <param name="zone">Where the reader's day ends.</param>
     /// <param name="agents">Who the agents are.</param>
-    public static IReadOnlyList<QueueGroup> Of(IReadOnlyList<Approval> items, DateTimeOffset now, TimeZoneInfo zone, IReadOnlyDictionary<Principal, AgentProfile> agents) =>
+    public static IReadOnlyList<QueueGroup> Of(IReadOnlyList<Approval> items, DateTimeOffset now, NamedTimeZone zone, IReadOnlyDictionary<Principal, AgentProfile> agents) =>
     [
         .. items.GroupBy(approval => agents.ContainsKey(approval.Request.Requester) ? approval.Request.Requester.Text : NameOf(approval.Deadline, now, zone)).Select(group =>
             agents.GetValueOrDefault(group.First().Request.Requester) is { } profile
@@ -27,10 +28,10 @@ public sealed record QueueGroup(string? Name, IReadOnlyList<Approval> Items)
                 : new QueueGroup(group.Key, [.. group])),
     ];
 
-    private static string NameOf(DateTimeOffset? deadline, DateTimeOffset now, TimeZoneInfo zone) => deadline switch
+    private static string NameOf(DateTimeOffset? deadline, DateTimeOffset now, NamedTimeZone zone) => deadline switch
     {
         { } end when end - now < Soon => "Due soon",
-        { } end when TimeZoneInfo.ConvertTime(end, zone).Date == TimeZoneInfo.ConvertTime(now, zone).Date => "Today",
+        { } end when LocalTime.ToLocalTime(end, zone).Date == LocalTime.ToLocalTime(now, zone).Date => "Today",
         _ => "Later",
     };
 }

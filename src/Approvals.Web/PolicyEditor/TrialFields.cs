@@ -32,7 +32,7 @@ public sealed record TrialFields(string Context, string Claims, string Time, str
         Context = PolicyJson.ReadPart<RawJson>(Context),
         Service = TypedValues.NullIfEmpty(Service),
         Claims = PolicyJson.ReadPart<RawJson>(Claims),
-        At = TimestampIn(LocalTime.Zone(policy.TimeZone) ?? TimeZoneInfo.Utc),
+        At = TimestampIn(LocalTime.Zone(policy.TimeZone) ?? NamedTimeZone.Utc),
         Initiator = HasInitiator ? ToPerson() : null,
     };
 
@@ -41,11 +41,12 @@ public sealed record TrialFields(string Context, string Claims, string Time, str
         Groups = [.. GroupsField.Names(Groups).Select(name => "group:" + GroupsField.WithoutKind(name))],
     };
 
-    private string? TimestampIn(TimeZoneInfo zone)
+    private string? TimestampIn(NamedTimeZone zone)
     {
         var isTime = DateTime.TryParseExact(Time, "yyyy-MM-dd'T'HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out var local);
         if (!isTime || local.Year is < 1970 or > 9998 || zone.IsInvalidTime(local))
             return null;
-        return new DateTimeOffset(local, zone.GetUtcOffset(local)).ToString("yyyy-MM-dd'T'HH:mm:sszzz", CultureInfo.InvariantCulture);
+        var instant = LocalTime.Instant(local, zone, last: true)!.Value;
+        return instant.ToOffset(zone.GetUtcOffset(instant)).ToString("yyyy-MM-dd'T'HH:mm:sszzz", CultureInfo.InvariantCulture);
     }
 }

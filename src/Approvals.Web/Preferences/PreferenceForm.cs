@@ -52,7 +52,7 @@ public sealed record PreferenceForm
     public string ConfirmedDelegate { get; init; } = "";
 
     /// <summary>The person's time zone; UTC when the field is empty or has an unknown name.</summary>
-    public TimeZoneInfo Zone => LocalTime.Zone(TimeZone) ?? TimeZoneInfo.Utc;
+    public NamedTimeZone Zone => LocalTime.Zone(TimeZone) ?? NamedTimeZone.Utc;
 
     /// <summary>The key of a <see cref="ChannelPreset"/>, or <see cref="ChannelPreset.Own"/>.</summary>
     public string Preset => new PersonalPreferences(Channels).IsInAppOnly() ? ChannelPreset.InAppOnly : ChannelPreset.KeyOf(Channels);
@@ -60,9 +60,9 @@ public sealed record PreferenceForm
     /// <param name="device">
     /// The time zone of the person's device. It is suggested to a person who has stored none, unless other times are stored, because those are in UTC.
     /// </param>
-    public static PreferenceForm Of(PersonalPreferences preferences, TimeZoneInfo? device = null)
+    public static PreferenceForm Of(PersonalPreferences preferences, NamedTimeZone? device = null)
     {
-        var zone = LocalTime.Zone(preferences.TimeZone) ?? TimeZoneInfo.Utc;
+        var zone = LocalTime.Zone(preferences.TimeZone) ?? NamedTimeZone.Utc;
         var (quiet, period) = (preferences.QuietHours, preferences.OutOfOffice);
         return new()
         {
@@ -121,7 +121,7 @@ public sealed record PreferenceForm
         return Parse(local) is { } time ? LocalTime.Instant(time, Zone, last) : null;
     }
 
-    private static string LocalText(DateTimeOffset? at, TimeZoneInfo zone) =>
+    private static string LocalText(DateTimeOffset? at, NamedTimeZone zone) =>
         at is { } instant ? LocalTime.ToLocalTime(instant, zone).ToString(LocalFormats[0], CultureInfo.InvariantCulture) : "";
 
     private static string OrUtc(string? zone) => string.IsNullOrEmpty(zone) ? "UTC" : zone;

@@ -79,7 +79,7 @@ public sealed record PreferenceModel(PreferenceForm Form, IReadOnlyList<string> 
     /// </summary>
     public static string SavedText(PersonalPreferences saved, IEnumerable<string?> typed)
     {
-        var zone = LocalTime.Zone(saved.TimeZone) ?? TimeZoneInfo.Utc;
+        var zone = LocalTime.Zone(saved.TimeZone) ?? NamedTimeZone.Utc;
         var skipped = typed.Select(text => PreferenceForm.Parse(text ?? "")).OfType<DateTime>().Where(time =>
             zone.IsInvalidTime(time) && LocalTime.Instant(time, zone, last: false) is { } instant && (instant == saved.OutOfOffice?.From || instant == saved.OutOfOffice?.To));
         return string.Join(' ', skipped.Select(time =>

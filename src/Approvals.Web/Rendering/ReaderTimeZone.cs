@@ -31,7 +31,7 @@ public static class ReaderTimeZone
     /// The time zone of the reader, for a page that needs it to read its data; null when it is not known. A page is worth more than its time zone, so one that
     /// cannot be read is left out.
     /// </summary>
-    public static async Task<TimeZoneInfo?> FindAsync(HttpContext context)
+    public static async Task<NamedTimeZone?> FindAsync(HttpContext context)
     {
         if (context.Items.ContainsKey(Key) || context.GetCaller() is not { } caller)
             return Known(context);
@@ -72,16 +72,16 @@ public static class ReaderTimeZone
     }
 
     /// <summary>Null when the person has saved none. Then scripts use that of the device.</summary>
-    public static TimeZoneInfo? Of(HttpContext context) => context.Items[Key] as TimeZoneInfo;
+    public static NamedTimeZone? Of(HttpContext context) => context.Items[Key] as NamedTimeZone;
 
     /// <summary>Null when the browser has not told it, as on the first page, and without JavaScript.</summary>
-    public static TimeZoneInfo? OfDevice(HttpContext context) => LocalTime.Zone(context.Request.Cookies[DeviceCookie]);
+    public static NamedTimeZone? OfDevice(HttpContext context) => LocalTime.Zone(context.Request.Cookies[DeviceCookie]);
 
     /// <summary>A time for the reader of this page, such as <c>31 Jan 2027, 10:30 UTC+1</c>.</summary>
     public static string Moment(this HttpContext context, DateTimeOffset at) => LocalTime.Text(at, context.Zone());
 
     /// <summary>The reader's time zone, or UTC if it is unknown.</summary>
-    public static TimeZoneInfo Zone(this HttpContext context) => Known(context) ?? TimeZoneInfo.Utc;
+    public static NamedTimeZone Zone(this HttpContext context) => Known(context) ?? NamedTimeZone.Utc;
 
     /// <summary>
     /// A time in few letters, such as <c>31 Jan, 10:30</c>. It has the year when that is another one than now, and says UTC when the time zone of the reader is
@@ -89,10 +89,10 @@ public static class ReaderTimeZone
     /// </summary>
     public static string ShortMoment(this HttpContext context, DateTimeOffset at, DateTimeOffset now)
     {
-        var zone = Known(context) ?? TimeZoneInfo.Utc;
+        var zone = Known(context) ?? NamedTimeZone.Utc;
         var (local, today) = (LocalTime.ToLocalTime(at, zone), LocalTime.ToLocalTime(now, zone));
         return local.ToString(local.Year == today.Year ? "d MMM, HH:mm" : "d MMM yyyy, HH:mm", CultureInfo.InvariantCulture) + (Known(context) is null ? " UTC" : "");
     }
 
-    private static TimeZoneInfo? Known(HttpContext context) => Of(context) ?? OfDevice(context);
+    private static NamedTimeZone? Known(HttpContext context) => Of(context) ?? OfDevice(context);
 }

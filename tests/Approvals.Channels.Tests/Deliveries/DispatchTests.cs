@@ -319,7 +319,7 @@ public abstract class DispatchTests(string provider) : IAsyncLifetime
         await node.Preferences.PutAsync(SomeRequests.Ann.Self, new PersonalPreferences(TimeZone: "Asia/Kolkata"), default);
         await node.LogAsync(await node.CreateAsync(SomeRequests.OfAnn("email", "teams")), all => all.Count == 2 && all.All(delivery => delivery.Status == DeliveryStatus.Sent));
         email.Messages.ShouldHaveSingleItem().TimeZone.Id.ShouldBe("Asia/Kolkata");
-        room.Messages.ShouldHaveSingleItem().TimeZone.ShouldBe(TimeZoneInfo.Utc);
+        room.Messages.ShouldHaveSingleItem().TimeZone.ShouldBe(NamedTimeZone.Utc);
     }
 
     [Fact]

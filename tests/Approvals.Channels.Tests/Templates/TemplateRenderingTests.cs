@@ -122,7 +122,7 @@ public sealed class TemplateRenderingTests
     [Fact]
     public void Mail_shows_times_in_the_time_zone_of_its_recipient()
     {
-        var message = Messages.About(Messages.Pending()) with { TimeZone = TimeZoneInfo.FindSystemTimeZoneById("Europe/Berlin") };
+        var message = Messages.About(Messages.Pending()) with { TimeZone = LocalTime.Zone("Europe/Berlin")! };
         Store.Render(TemplatePart.EmailText, MessageTemplates.Requested, Messages.ModelOf(message)).ShouldContain("Deadline: 31 Jan 2026, 11:30 UTC+1, then");
     }
 

@@ -13,7 +13,7 @@ public sealed class CleanDebian : IAsyncLifetime
     // What every installation of Debian has, and the smallest one lacks: TLS with its authorities, time zones, and its own name.
     public async Task InitializeAsync()
     {
-        await command.SucceedAsync("debootstrap", "--variant=minbase", "--include=libssl3,ca-certificates,tzdata,python3-venv", "bookworm", Folder);
+        await command.SucceedAsync("debootstrap", "--variant=minbase", "--include=libssl3,ca-certificates,python3-venv", "bookworm", Folder);
         command.Write("debian/etc/hosts", "127.0.0.1 localhost\n");
     }
 

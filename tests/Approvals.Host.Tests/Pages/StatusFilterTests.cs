@@ -1,4 +1,5 @@
 using Approvals.Api.Reading;
+using Approvals.Domain.Preferences;
 using Approvals.Web.History;
 using Microsoft.AspNetCore.Http;
 
@@ -45,6 +46,6 @@ public sealed class StatusFilterTests
         var request = new DefaultHttpContext().Request;
         request.Path = "/history";
         request.QueryString = new QueryString("?" + query);
-        return HistoryView.Read(request, 50, TimeZoneInfo.Utc);
+        return HistoryView.Read(request, 50, NamedTimeZone.Utc);
     }
 }

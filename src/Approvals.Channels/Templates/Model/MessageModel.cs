@@ -118,7 +118,7 @@ public static class MessageModel
         new(StringComparer.Ordinal) { ["approve"] = approve, ["reject"] = reject };
 
     private static Dictionary<string, object?> ItemOf(
-        OutgoingMessage item, Func<Guid, string?> link, ShownNames names, TimeZoneInfo zone, CancellationToken cancellationToken) =>
+        OutgoingMessage item, Func<Guid, string?> link, ShownNames names, NamedTimeZone zone, CancellationToken cancellationToken) =>
         new(StringComparer.Ordinal)
         {
             ["event"] = Word(item.Event),

@@ -1,0 +1,47 @@
+"""Prints the clock changes of every time zone in one year, according to Python's zoneinfo.
+
+    python3 record_clock_changes.py 2025 > clock-changes.txt
+
+Use a time zone database that is newer than that year. PYTHONTZPATH selects its folder.
+"""
+
+import sys
+import zoneinfo
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+MINUTE = timedelta(minutes=1)
+DAY = timedelta(days=1)
+
+
+def offset_at(zone: zoneinfo.ZoneInfo, instant: datetime) -> int:
+    return (instant.astimezone(zone).replace(tzinfo=UTC) - instant) // MINUTE
+
+
+def changes_in(zone: zoneinfo.ZoneInfo, year: int) -> list[datetime]:
+    changes = []
+    day = datetime(year, 1, 1, tzinfo=UTC)
+    while day.year == year:
+        if offset_at(zone, day) != offset_at(zone, day + DAY):
+            change = day
+            while offset_at(zone, change) == offset_at(zone, day):
+                change += MINUTE
+            changes.append(change)
+        day += DAY
+    return changes
+
+
+def main(year: int) -> None:
+    print(Path(zoneinfo.TZPATH[0], "tzdata.zi").read_text().splitlines()[0])
+    print("# name, offset on 1 January in minutes, other offset, changes between the two")
+    for name in sorted(zoneinfo.available_timezones() - {"Factory", "localtime"}):
+        zone = zoneinfo.ZoneInfo(name)
+        changes = changes_in(zone, year)
+        first = offset_at(zone, datetime(year, 1, 1, tzinfo=UTC))
+        others = {offset_at(zone, change) for change in changes} - {first}
+        [other] = others or {first}
+        print(name, first, other, *(f"{change:%Y-%m-%dT%H:%MZ}" for change in changes))
+
+
+if __name__ == "__main__":
+    main(int(sys.argv[1]))
