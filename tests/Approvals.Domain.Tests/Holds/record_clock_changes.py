@@ -32,9 +32,13 @@ def changes_in(zone: zoneinfo.ZoneInfo, year: int) -> list[datetime]:
 
 
 def main(year: int) -> None:
-    print(Path(zoneinfo.TZPATH[0], "tzdata.zi").read_text().splitlines()[0])
+    source = Path(zoneinfo.TZPATH[0], "tzdata.zi").read_text().splitlines()
+    # A zone's line is "Z name ...", and a link's line is "L target name".
+    names = {line.split()[1] for line in source if line.startswith("Z ")}
+    names |= {line.split()[2] for line in source if line.startswith("L ")}
+    print(source[0])
     print("# name, offset on 1 January in minutes, other offset, changes between the two")
-    for name in sorted(zoneinfo.available_timezones() - {"Factory", "localtime"}):
+    for name in sorted(names - {"Factory"}):
         zone = zoneinfo.ZoneInfo(name)
         changes = changes_in(zone, year)
         first = offset_at(zone, datetime(year, 1, 1, tzinfo=UTC))
