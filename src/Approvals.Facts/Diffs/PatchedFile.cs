@@ -74,14 +74,14 @@ internal sealed partial class PatchedFile
     }
 
     /// <summary>Reads the names after <c>---</c> and <c>+++</c>.</summary>
-    public void ReadNames(string before, string after)
+    public void ReadNames(DiffFileName before, DiffFileName after)
     {
-        mayBeCreated = Epoch().IsMatch(before);
-        mayBeDeleted = Epoch().IsMatch(after);
-        (before, after) = (before.Split('\t')[0], after.Split('\t')[0]);
-        (isCreated, IsDeleted) = (isCreated || before == NoFile, IsDeleted || after == NoFile);
+        mayBeCreated = Epoch().IsMatch(before.Time);
+        mayBeDeleted = Epoch().IsMatch(after.Time);
+        isCreated |= before.Path == NoFile;
+        IsDeleted |= after.Path == NoFile;
         if (!IsRenamed && !isCopy)
-            (oldName, newName) = (NameOf(before), NameOf(after));
+            (oldName, newName) = (NameOf(before.Path), NameOf(after.Path));
         if (KubectlPath().Match(oldName ?? "") is { Success: true } live
             && KubectlPath().Match(newName ?? "") is { Success: true } merged)
         {
@@ -152,7 +152,7 @@ internal sealed partial class PatchedFile
 
     /// <summary>The time that <c>diff -N</c> gives a missing file, in any time zone.</summary>
     [GeneratedRegex(
-        @"\t(1970-01-01|1969-12-31|Thu Jan  1 [0-9:]{8} 1970|Wed Dec 31 [0-9:]{8} 1969)",
+        @"\A(1970-01-01|1969-12-31|Thu Jan  1 [0-9:]{8} 1970|Wed Dec 31 [0-9:]{8} 1969)",
         RegexOptions.ExplicitCapture,
         Timeout.Infinite)]
     private static partial Regex Epoch();

@@ -25,6 +25,7 @@ internal static partial class ChangedLines
     {
         var lines = text.Split('\n');
         var kinds = KindsOf(lines);
+        UnmarkEmptyChanges(lines, kinds);
         var output = new SpanWriter(budget);
         var marks = new List<ArtifactMark>();
         foreach (var (index, line) in lines.Index())
@@ -63,6 +64,20 @@ internal static partial class ChangedLines
             "-" or "--" => SpanKind.Removed,
             _ => SpanKind.Changed,
         });
+    }
+
+    /// <summary>Consecutive markers without any text are no change. Helm writes a missing object as one empty line.</summary>
+    private static void UnmarkEmptyChanges(string[] lines, SpanKind[] kinds)
+    {
+        var start = 0;
+        for (var end = 1; end <= lines.Length; end++)
+        {
+            if (end < lines.Length && kinds[end] == kinds[start])
+                continue;
+            if (Array.TrueForAll(lines[start..end], line => line.AsSpan().Trim() is "+" or "-"))
+                Array.Fill(kinds, SpanKind.Plain, start, end - start);
+            start = end;
+        }
     }
 
     private static bool ReportsRemoval(string line) =>

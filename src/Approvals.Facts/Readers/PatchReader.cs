@@ -168,7 +168,7 @@ internal sealed partial class PatchReader
 
     private bool ReadHunks(PatchedFile file)
     {
-        file.ReadNames(Line[4..], LineAt(next + 1)[4..]);
+        file.ReadNames(DiffFileName.Parse(Line[4..]), DiffFileName.Parse(LineAt(next + 1)[4..]));
         Take(SpanKind.Note);
         Take(SpanKind.Note);
         var hunks = 0;

@@ -1,6 +1,7 @@
 using System.Buffers.Text;
 using System.Text;
 using System.Text.RegularExpressions;
+using Approvals.Facts.Diffs;
 
 namespace Approvals.Facts.Secrets;
 
@@ -53,7 +54,7 @@ internal sealed partial class SecretLines
         {
             EndDocument();
             isInHunk = false;
-            isYamlFile = YamlFile().IsMatch(file.ValueSpan);
+            isYamlFile = YamlFile().IsMatch(DiffFileName.Parse(file.Value).Path);
             fileHasSecret = file.ValueSpan.Contains("secret", StringComparison.OrdinalIgnoreCase);
         }
         else if (line.Groups["hunk"] is { Success: true } hunk)

@@ -102,6 +102,34 @@ public sealed class PatchTests
     }
 
     [Theory]
+    [InlineData("\t2026-12-28 07:20:19.614283122 +0000")]
+    [InlineData("      2026-12-28 07:20:19.614283122 +0000")]
+    [InlineData(" 2026-12-28 07:20:19  ")]
+    [InlineData("   Mon Dec  7 07:20:19 2026")]
+    public void A_kubectl_diff_is_a_change_even_if_a_terminal_has_replaced_its_tabs(string time)
+    {
+        const string Name = "apps.v1.Deployment.shop.web";
+        var diff = Read.Text($"diff -u -N /tmp/LIVE-1/{Name} /tmp/MERGED-2/{Name}\n--- /tmp/LIVE-1/{Name}{time}\n"
+            + $"+++ /tmp/MERGED-2/{Name}{time}\n@@ -1 +1 @@\n-  replicas: 1\n+  replicas: 2\n");
+        diff.Blocks.ShouldHaveSingleItem().Heading.ShouldBe($"{Name} (+1 −1)");
+        diff.Summary.ShouldBe("1 object changed, 1 insertion, 1 deletion");
+    }
+
+    [Theory]
+    [InlineData("a/my  file    2026-01-01 10:00:00 +0000", "b/my  file    1970-01-01 00:00:00 +0000", "my  file (deleted, +0 −1)")]
+    [InlineData("a/x     2026-01-01 10:00:00 +0000", "/dev/null   2026-01-02 10:00:00 +0000", "x (deleted, +0 −1)")]
+    [InlineData("a/x 2026-01-01 10:00:00\t", "b/x 2026-01-01 10:00:00\t", "x 2026-01-01 10:00:00 (+0 −1)")]
+    public void A_time_after_spaces_is_not_part_of_the_name_unless_a_tab_follows(string before, string after, string heading) =>
+        Read.Text($"--- {before}\n+++ {after}\n@@ -1 +0,0 @@\n-a\n").Blocks[0].Heading.ShouldBe(heading);
+
+    [Theory]
+    [InlineData("\t")]
+    [InlineData("    ")]
+    public void Secret_data_is_masked_with_either_separator(string gap) =>
+        Read.Text($"--- a/db.yaml{gap}2026-01-01 10:00:00 +0000\n+++ b/db.yaml{gap}2026-01-02 10:00:00 +0000\n@@ -1,3 +1,4 @@\n"
+            + " apiVersion: v1\n kind: Secret\n stringData:\n+  phrase: correct horse!\n").Content().ShouldNotContain("horse");
+
+    [Theory]
     [InlineData("1969-12-31 19:00:00.000000000 -0500", "x (deleted, +0 −1)")]
     [InlineData("2026-12-28 07:20:19.614283122 +0000", "x (+0 −1)")]
     public void A_missing_file_differs_from_an_emptied_file(string time, string heading) =>

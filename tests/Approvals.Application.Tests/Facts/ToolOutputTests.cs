@@ -37,6 +37,22 @@ public sealed class ToolOutputTests
         diff.Blocks[0].Spans.Count(span => span.Kind is SpanKind.Added or SpanKind.Removed).ShouldBe(27);
     }
 
+    [Theory]
+    [InlineData("added:\n- \n+ kind: Service\n+ \n+ spec: {}\n", "6 marked lines: 6 added")]
+    [InlineData("added:\r\n-\r\n+ kind: Service\r\n", "2 marked lines: 2 added")]
+    [InlineData("removed:\n- kind: Service\n+ \n", "2 marked lines: 2 removed")]
+    [InlineData("changed:\n- port: 80\n- \n+ port: 81\n", "6 marked lines: 2 added, 4 removed")]
+    public void Empty_line_that_Helm_writes_for_a_missing_object_is_not_a_change(string change, string note)
+    {
+        var text = $"shop, web, Service (v1) has been {change}shop, api, Service (v1) has been {change}";
+
+        var diff = ArtifactOf(new { output = text });
+
+        diff.Notes.ShouldBe([note]);
+        diff.Blocks[0].Text.ShouldBe(text);
+        diff.Marks.ShouldAllBe(mark => mark.Label.Length > 1);
+    }
+
     [Fact]
     public void Replacement_written_as_text_warns() =>
         ArtifactOf(new { Changes = new[] { new { ResourceChange = new { Action = "Modify", Replacement = "True" } } } })
