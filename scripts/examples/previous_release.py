@@ -77,6 +77,8 @@ REWORDED_OUTPUT = {
     "The commit has the same files as aba5a5e, which went live on …. "
     "The checkout has … uncommitted files.",
     "API keys that this person created keep working.": "Of their API keys, …",
+    "Checkout outage\nTo lift": "Checkout outage\nWarning: The freeze lasts …\nTo lift",
+    "waits for this freeze.": "waits only for this freeze.",
 }
 
 # Each of these pages begins with an approved request, whose ID replaces this.

@@ -71,7 +71,7 @@ public static partial class ValueText
         }
     }
 
-    internal static string Parts(TimeSpan span)
+    public static string Parts(TimeSpan span)
     {
         (long Amount, string Unit)[] parts = [((long)span.TotalDays, span.TotalDays < 2 ? "day" : "days"), (span.Hours, "h"), (span.Minutes, "min"), (span.Seconds, "s"), (span.Milliseconds, "ms")];
         return string.Join(' ', parts.Where(part => part.Amount > 0).Select(part => string.Create(CultureInfo.InvariantCulture, $"{part.Amount:N0} {part.Unit}")));

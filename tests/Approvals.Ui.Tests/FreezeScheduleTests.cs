@@ -22,12 +22,15 @@ public sealed class FreezeScheduleTests(SqliteTestSite site) : IClassFixture<Sql
         await page.GetByLabel("Start day").SelectOptionAsync(today.AddDays(-1).DayOfWeek.ToString());
         await page.GetByLabel("End day").SelectOptionAsync(today.AddDays(2).DayOfWeek.ToString());
         await page.GetByLabel("Time zone").FillAsync("Berlin");
-        await olga.Button("Save schedule").ClickAsync();
+        await olga.Button("Review schedule").ClickAsync();
         await Expect(page.GetByText("Did you mean Europe/Berlin?")).ToBeVisibleAsync();
         var faults = await page.FaultsInEveryLayoutAsync("schedule-form");
 
         await page.GetByLabel("Time zone").FillAsync("Europe/Berlin");
-        await olga.Button("Save schedule").ClickAsync();
+        await olga.Button("Review schedule").ClickAsync();
+        await Expect(page.GetByText("Each freeze lasts 2 days 16 h")).ToBeVisibleAsync();
+        faults.AddRange(await page.FaultsInEveryLayoutAsync("schedule-preview"));
+        await olga.GoAsync(olga.Button("Save schedule"));
         await Expect(page.GetByText("outlasts the validity of production-deploy (1 h)")).ToBeVisibleAsync();
         var schedule = new Uri(page.Url).AbsolutePath;
         faults.AddRange(await page.FaultsInEveryLayoutAsync("schedule"));

@@ -2,6 +2,7 @@ using Approvals.Api.Commands;
 using Approvals.Application.Freezes;
 using Approvals.Application.Reading;
 using Approvals.Application.Timers;
+using Approvals.Common.Text;
 using Approvals.Domain;
 using Approvals.Domain.Holds;
 using Approvals.Domain.Preferences;
@@ -71,10 +72,18 @@ internal static class FreezeEndpoints
         if (await freezes.PreviewLiftAsync(request.Id, hotfix, request.Context.RequestAborted) is not { } preview)
             return Problems.Of(FreezeService.NotFound, null);
         var items = preview.Items.Select(clock.ListItemOf).ToList();
-        return JsonAnswer.Of(new ReleaseList(items, preview.Total, items.ConvertAll(NoticesOf), preview.Note));
+        var note = string.Join(' ', preview.Remaining.Select(DescribeRemaining).Append(preview.Note));
+        return JsonAnswer.Of(new ReleaseList(items, preview.Total, items.ConvertAll(NoticesOf), note));
 
         IReadOnlyList<string> NoticesOf(ApprovalView item) =>
             [.. preview.Notices[item.Id].Select(notice => notice.Text(at => LocalTime.Text(at, NamedTimeZone.Utc)))];
+    }
+
+    private static string DescribeRemaining(Freeze freeze)
+    {
+        var scope = new FreezeScope(freeze.Policies, freeze.Except, freeze.Environments, freeze.Services);
+        var end = freeze.Until is { } until ? LocalTime.Text(until, NamedTimeZone.Utc) : "it is lifted";
+        return $"Another freeze still holds {scope.DescribeInSentence()}, until {end}.";
     }
 
     private static async Task<Results<NoContent, Problem>> Lift(ChangeRequest request, FreezeService freezes)

@@ -24,19 +24,25 @@ public sealed class FreezeScheduleService(
     public async Task<IReadOnlyList<ListedSchedule>> ListAsync(Caller caller, CancellationToken cancellationToken) =>
         await DescribeAsync(await store.ListAsync(cancellationToken), caller, cancellationToken);
 
+    /// <summary>The occurrences and warnings that the schedule would have. Nothing is stored.</summary>
+    public async Task<ScheduleResult> PreviewAsync(FreezeScheduleSpec spec, Caller caller, CancellationToken cancellationToken)
+    {
+        var (schedule, refusal) = await ReadAsync(spec, caller, key: null);
+        if (schedule is null)
+            return Refuse(refusal!);
+
+        var warnings = await WarningsOfAsync(schedule, cancellationToken);
+        return new ScheduleResult(new ListedSchedule(schedule, schedule.OccurrencesAt(schedule.CreatedAt), warnings), null, Changed: false);
+    }
+
     public async Task<ScheduleResult> CreateAsync(
         FreezeScheduleSpec spec, Caller caller, IdempotencyKey? key, CancellationToken cancellationToken)
     {
-        if (!caller.Is(Roles.Operator))
-            return Refuse(NotAnOperator);
+        var (schedule, refusal) = await ReadAsync(spec, caller, key);
+        if (schedule is null)
+            return Refuse(refusal!);
 
         var call = AdminCall.Of(caller);
-        var errors = new ValidationErrors();
-        var schedule = spec.Read(FreezeCreation.IdFor(key), call.Actor, clock.RequireNow(), errors);
-        await FreezeCreation.CheckNamesAsync(schedule, policies, errors);
-        if (schedule is null || errors.Any)
-            return Refuse(Refusal.Invalid(errors.ToErrors()));
-
         await FreezeCreation.GuardAsync(schedule, older, cancellationToken);
         var (stored, isNew) = await store.AddAsync(schedule, call, cancellationToken);
         if (!isNew && !schedule.IsSameAs(stored))
@@ -61,6 +67,22 @@ public sealed class FreezeScheduleService(
 
     private static ScheduleResult Refuse(Refusal refusal) => new(null, refusal, Changed: false);
 
+    private async Task<(FreezeSchedule? Schedule, Refusal? Refusal)> ReadAsync(FreezeScheduleSpec spec, Caller caller, IdempotencyKey? key)
+    {
+        if (!caller.Is(Roles.Operator))
+            return (null, NotAnOperator);
+
+        var errors = new ValidationErrors();
+        var schedule = spec.Read(FreezeCreation.IdFor(key), AdminCall.Of(caller).Actor, clock.RequireNow(), errors);
+        await FreezeCreation.CheckNamesAsync(schedule, policies, errors);
+        if (schedule is null || errors.Any)
+            return (null, Refusal.Invalid(errors.ToErrors()));
+        return (schedule, null);
+    }
+
+    private async Task<IReadOnlyList<string>> WarningsOfAsync(FreezeSchedule schedule, CancellationToken cancellationToken) =>
+        [.. await freezes.ScopeWarningsOfAsync(schedule, cancellationToken), .. FreezeWarnings.Of(schedule, await policies.CurrentAsync())];
+
     private async Task<IReadOnlyList<ListedSchedule>> DescribeAsync(
         IReadOnlyList<FreezeSchedule> schedules, Caller caller, CancellationToken cancellationToken)
     {
@@ -68,13 +90,10 @@ public sealed class FreezeScheduleService(
             return [];
 
         var open = await freezes.ListAsync(cancellationToken);
-        var known = await policies.CurrentAsync();
         var listed = new List<ListedSchedule>();
         foreach (var schedule in schedules)
         {
-            List<string> warnings = caller.Is(Roles.Operator)
-                ? [.. await freezes.WarningsOfAsync(schedule, cancellationToken), .. ScheduleWarnings.Of(schedule, known)]
-                : [];
+            var warnings = caller.Is(Roles.Operator) ? await WarningsOfAsync(schedule, cancellationToken) : [];
             listed.Add(new ListedSchedule(schedule, [.. open.Where(freeze => freeze.ScheduleId == schedule.Id)], warnings));
         }
 

@@ -12,6 +12,7 @@ using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Starting;
 using Approvals.Facts.Notices;
+using Approvals.Facts.Summary;
 
 namespace Approvals.Application.Freezes;
 
@@ -57,8 +58,15 @@ public sealed class FreezeService(
         return new FreezeResult(stored, null, isNew);
     }
 
-    /// <summary>Names the environments and services that match nothing, as after a typo. The result is only for operators.</summary>
-    public async Task<IReadOnlyList<string>> WarningsOfAsync(FreezeTerms terms, CancellationToken cancellationToken)
+    /// <summary>The effects of a freeze that its creator may not expect. The result is only for operators.</summary>
+    public async Task<IReadOnlyList<string>> WarningsOfAsync(Freeze freeze, CancellationToken cancellationToken)
+    {
+        var known = await policies.CurrentAsync();
+        return [.. await ScopeWarningsOfAsync(freeze, cancellationToken), .. FreezeWarnings.Of(freeze, cache.Current, known)];
+    }
+
+    /// <summary>Names the environments and services that match nothing, as after a typo.</summary>
+    internal async Task<IReadOnlyList<string>> ScopeWarningsOfAsync(FreezeTerms terms, CancellationToken cancellationToken)
     {
         if (!terms.NamesEnvironmentsOrServices)
             return [];
@@ -107,7 +115,10 @@ public sealed class FreezeService(
         foreach (var item in items)
             notices[item.Id] = [.. NoticesOfLift(item, lifted.Hotfixes), .. await noticeReader.ReadForLiftAsync(item, cancellationToken)];
         var note = IsActive(freeze) ? LiftedRequests.Boundary : "The freeze has not begun.";
-        return new LiftPreview(freeze, items, lifted.Total, notices, note);
+        return new LiftPreview(freeze, items, lifted.Total, notices, note)
+        {
+            Remaining = cache.Current.Overlapping(freeze, clock.RequireNow()),
+        };
     }
 
     /// <summary>The held requests that can start after this one if it is exempted. The result is only for operators.</summary>

@@ -8,4 +8,8 @@ namespace Approvals.Application.Freezes;
 /// <param name="Total">Includes the requests that do not fit in <paramref name="Items"/>.</param>
 /// <param name="Note">Says which approvals the list leaves out, or why it must be empty.</param>
 public sealed record LiftPreview(
-    Freeze Freeze, IReadOnlyList<Approval> Items, int Total, IReadOnlyDictionary<Guid, IReadOnlyList<RequestNotice>> Notices, string Note);
+    Freeze Freeze, IReadOnlyList<Approval> Items, int Total, IReadOnlyDictionary<Guid, IReadOnlyList<RequestNotice>> Notices, string Note)
+{
+    /// <summary>The other freezes that keep holding some or all of the requests in this freeze's scope.</summary>
+    public required IReadOnlyList<Freeze> Remaining { get; init; }
+}

@@ -40,7 +40,7 @@ internal sealed class LiftConfirmation(Session session, string heading, string q
     {
         if (releases.Total == 0)
         {
-            session.Confirm(parsed, "No request was found that waits for this freeze.");
+            session.Confirm(parsed, "No request was found that waits only for this freeze.");
             return;
         }
 

@@ -40,20 +40,14 @@ public sealed record FreezeSet(long Changes, IReadOnlyList<Freeze> All)
         if (LastAdjoining(freeze, _ => true) == freeze)
             return freeze.Until;
 
-        // A pattern such as shop* is itself a name that it matches, and that no narrower pattern does.
-        var policies = NamesIn(other => other.Policies ?? other.Except);
-        var environments = NamesIn(other => other.Environments);
-        var services = NamesIn(other => other.Services);
-        var ends =
-            from policy in policies
-            from environment in environments
-            from service in services
-            where freeze.Covers(policy, environment, service)
-            select LastAdjoining(freeze, next => next.Covers(policy, environment, service)).Until;
-        return ends.Min();
+        return ScopeTestsOf(freeze).Min(covers => LastAdjoining(freeze, covers).Until);
+    }
 
-        // Null also stands for every name that no freeze has.
-        HashSet<string?> NamesIn(Func<Freeze, IReadOnlyList<string>?> list) => [null, .. All.SelectMany(other => list(other) ?? [])];
+    /// <summary>The other freezes that share a part of this freeze's scope, and are active now, or at its planned start.</summary>
+    public IReadOnlyList<Freeze> Overlapping(Freeze freeze, DateTimeOffset now)
+    {
+        var start = freeze.IsActiveAt(now) ? now : freeze.From;
+        return [.. Without(freeze.Id).ActiveAt(start).Where(other => ScopeTestsOf(freeze).Any(covers => covers(other)))];
     }
 
     /// <summary>When a freeze next starts or ends; null if no such time is known.</summary>
@@ -97,6 +91,25 @@ public sealed record FreezeSet(long Changes, IReadOnlyList<Freeze> All)
 
     private static bool AppliesTo(Approval approval, Freeze freeze) =>
         freeze.Covers(approval.Request) && !approval.Exemptions.Any(exemption => exemption.Freezes.Contains(freeze.Id));
+
+    /// <summary>One test for each kind of request in a freeze's scope. A test says whether another freeze covers that kind too.</summary>
+    private IEnumerable<Func<Freeze, bool>> ScopeTestsOf(Freeze freeze)
+    {
+        // A pattern such as shop* is itself a name that it matches, and that no narrower pattern does.
+        var policies = NamesIn(other => other.Policies ?? other.Except);
+        var environments = NamesIn(other => other.Environments);
+        var services = NamesIn(other => other.Services);
+        return
+            from policy in policies
+            from environment in environments
+            from service in services
+            where freeze.Covers(policy, environment, service)
+            select new Func<Freeze, bool>(other => other.Covers(policy, environment, service));
+
+        // Null also stands for every name that no freeze has.
+        HashSet<string?> NamesIn(Func<Freeze, IReadOnlyList<string>?> list) =>
+            [null, .. All.Append(freeze).SelectMany(other => list(other) ?? [])];
+    }
 
     private Freeze? LastFreezeOf(Approval approval, DateTimeOffset now) =>
         Longest(Covering(approval, now)) is { } current ? LastAdjoining(current, next => AppliesTo(approval, next)) : null;

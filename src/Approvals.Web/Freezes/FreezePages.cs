@@ -51,8 +51,20 @@ internal static class FreezePages
         var form = FreezeForm.Read(await BodyReader.ReadFormAsync(context));
         if (form.Validate() is { Count: > 0 } errors)
             return await ShowProblemAsync(form, Problems.Of(Refusal.Invalid(errors), null), policies);
+        if (form.IsWeekly && context.Request.Form[ScheduleReview.Field] != ScheduleReview.DigestOf(form))
+            return await ShowPreviewAsync(context, form, schedules, policies);
         var (next, refusal) = form.IsWeekly ? await ScheduleAsync(context, form, schedules) : await StartAsync(context, form, freezes);
         return refusal is null ? new SeeOther(next) : await ShowProblemAsync(form, Problems.Of(refusal, null), policies);
+    }
+
+    /// <summary>Only a schedule has a preview, because nothing may delay a freeze during an incident.</summary>
+    private static async Task<IResult> ShowPreviewAsync(
+        HttpContext context, FreezeForm form, FreezeScheduleService schedules, NamedPolicyService policies)
+    {
+        var (preview, refusal, _) = await schedules.PreviewAsync(form.ToScheduleSpec(), context.Person(), context.RequestAborted);
+        if (refusal is not null)
+            return await ShowProblemAsync(form, Problems.Of(refusal, null), policies);
+        return Page.Of<NewFreezePage>(await ModelOfAsync(form, policies) with { Preview = preview });
     }
 
     private static async Task<IResult> ShowLift(HttpContext context, string id, FreezeService freezes)

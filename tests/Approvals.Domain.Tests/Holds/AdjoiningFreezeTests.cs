@@ -81,5 +81,21 @@ public sealed class AdjoiningFreezeTests
         EndOf(shops with { Services = null }, Weekend with { Services = ["*"] }).ShouldBe(Holiday.Until);
     }
 
+    [Fact]
+    public void Freezes_overlap_if_they_share_a_time_and_a_part_of_their_scope()
+    {
+        var shops = Holiday with { Except = ["emergency"], Environments = ["production"], Services = ["shop-*"] };
+        var other = Holiday with { Id = Weekend.Id };
+
+        Overlaps(other).ShouldBeTrue();
+        Overlaps(other with { Policies = ["deploy"], Services = ["shop-eu"] }).ShouldBeTrue();
+        Overlaps(other with { Policies = ["emergency"] }).ShouldBeFalse();
+        Overlaps(other with { Environments = ["staging"] }).ShouldBeFalse();
+        Overlaps(other with { Services = ["blog*"] }).ShouldBeFalse();
+        Overlaps(Weekend).ShouldBeFalse();
+
+        bool Overlaps(Freeze second) => new FreezeSet(1, [shops, second]).Overlapping(shops, shops.From).Contains(second);
+    }
+
     private static DateTimeOffset? EndOf(params Freeze[] freezes) => new FreezeSet(1, freezes).EndOfScope(freezes[0]);
 }

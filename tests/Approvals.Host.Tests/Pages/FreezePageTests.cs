@@ -1,3 +1,4 @@
+using System.Net;
 using Approvals.Host.Tests.Accounts;
 using Approvals.Host.Tests.Browser.Support;
 using Approvals.Testing;
@@ -235,6 +236,81 @@ public sealed class FreezePageTests : IAsyncLifetime
             var created = await olga.CallAsync(HttpMethod.Post, "/api/freeze-schedules", schedule);
             return await olga.TextAsync($"/freezes/schedules/{created.Json.GetProperty("id")}");
         }
+    }
+
+    [Fact]
+    public async Task Weekly_freeze_is_saved_only_after_its_length_and_next_occurrence_were_shown()
+    {
+        olga.Cookies.Add(site.Host.Url, new Cookie("approvals-zone", "Asia/Calcutta"));
+        var form = await olga.GetAsync("/freezes/new");
+        (string, string)[] evening =
+            [("reason", "Evening"), ("repeat", "weekly"), ("fromTime", "18:00"), ("untilDay", "Friday"), ("untilTime", "00:00")];
+        (await olga.SubmitAsync(form, "/freezes", evening.With(("untilTime", "")))).VisibleText().ShouldContain("Enter a time.");
+
+        var mistake = await olga.SubmitAsync(form, "/freezes", evening);
+        var corrected = await olga.SubmitAsync(mistake, "/freezes", ("repeat", "weekly"), ("untilDay", "Saturday"));
+
+        mistake.VisibleText().ShouldContain("Each freeze lasts 6 days 6 h");
+        corrected.VisibleText().ShouldContain("Each freeze lasts 6 h");
+        corrected.VisibleText().ShouldMatch(@"Next occurrence: \d+ \w+ \d+, 18:00 UTC\+5:30 to \d+ \w+ \d+, 00:00 UTC\+5:30");
+        (await olga.TextAsync("/freezes")).ShouldContain("Nothing is frozen");
+        var saved = await LocalSite.FollowAsync(olga, await olga.SubmitAsync(corrected, "/freezes", ("repeat", "weekly")));
+        saved.VisibleText().ShouldContain("Friday 18:00 to Saturday 00:00 (Asia/Calcutta)");
+    }
+
+    [Theory]
+    [InlineData(-2, 2, true)]
+    [InlineData(2, 4, false)]
+    public async Task Preview_of_a_weekly_freeze_says_whether_it_starts_immediately(int firstDay, int lastDay, bool startsNow)
+    {
+        var today = TimeProvider.System.GetUtcNow();
+
+        var preview = await olga.SubmitAsync(
+            await olga.GetAsync("/freezes/new"), "/freezes", ("reason", "Weekend"), ("repeat", "weekly"),
+            ("fromDay", today.AddDays(firstDay).DayOfWeek.ToString()), ("untilDay", today.AddDays(lastDay).DayOfWeek.ToString()));
+
+        preview.Status.ShouldBe(200);
+        preview.VisibleText().Contains("Saving starts a freeze immediately", StringComparison.Ordinal).ShouldBe(startsNow);
+    }
+
+    [Fact]
+    public async Task Single_freeze_warns_operators_if_it_outlasts_a_validity()
+    {
+        var policy = new { approvers = (string[])["user:ann@example.com"], validForMs = 3_600_000 };
+        await olga.CallAsync(HttpMethod.Put, "/api/policies/deploy", policy);
+
+        (await WarningsAsync("2090-01-01T10:00:00Z", "2090-01-01T10:40:00Z")).ShouldBeEmpty();
+        (await WarningsAsync("2090-01-01T09:20:00Z", "2090-01-01T10:00:00Z")).ShouldHaveSingleItem()
+            .ShouldStartWith("With the freezes that follow it, the freeze lasts 1 h 20 min, which outlasts the validity of deploy (1 h).");
+        (await WarningsAsync("2091-01-01T10:00:00Z", "2091-01-03T10:00:00Z")).ShouldHaveSingleItem()
+            .ShouldStartWith("The freeze lasts 2 days, which outlasts");
+        (await WarningsAsync("2092-01-01T10:00:00Z", null)).ShouldHaveSingleItem()
+            .ShouldStartWith("Requests stay frozen until a lift, which can outlast the validity of deploy (1 h).");
+
+        (await olga.TextAsync("/freezes")).ShouldContain("is rejected before the freeze ends");
+        (await ann.TextAsync("/freezes")).ShouldNotContain("validity");
+
+        async Task<string[]> WarningsAsync(string from, string? until)
+        {
+            var started = await olga.CallAsync(HttpMethod.Post, "/api/freezes", new { reason = "Holiday", from, until });
+            return [.. started.Json.GetProperty("warnings").EnumerateArray().Select(warning => warning.GetString()!)];
+        }
+    }
+
+    [Fact]
+    public async Task Lift_names_the_overlapping_freeze_that_keeps_requests_on_hold()
+    {
+        var lift = await FreezeAsync();
+        await ApproveAsync(await AskAsync());
+        (await olga.TextAsync(lift)).ShouldNotContain("still applies");
+        await olga.CallAsync(HttpMethod.Post, "/api/freezes", new { reason = "Audit", until = "2090-12-01T00:00:00Z" });
+
+        var text = await olga.TextAsync(lift);
+
+        text.ShouldContain("No request will be released now.");
+        text.ShouldMatch("Another freeze still applies .* Audit All requests 1 Dec 2090, 00:00 UTC");
+        var releases = await olga.GetAsync("/api" + lift.Replace("/lift", "/releases", StringComparison.Ordinal));
+        releases.Json.GetProperty("note").GetString().ShouldStartWith("Another freeze still holds all requests, until 1 Dec 2090");
     }
 
     private static string CardOf(string request) => "/embed/cards/" + request["/approvals/".Length..];

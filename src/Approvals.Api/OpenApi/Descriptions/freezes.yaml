@@ -23,7 +23,9 @@ FreezeView:
     until: The time at which the freeze expires. Null if the freeze lasts until an operator lifts it.
     createdBy: The operator who started or planned the freeze.
     scheduleId: The ID of the schedule that planned the freeze. Null for a freeze that does not repeat.
-    warnings: Messages about environments and services that match nothing. Empty except in the response that starts the freeze.
+    warnings: >-
+      Messages about environments and services that match nothing, and about covered policies whose `validForMs` is too short for a request
+      to outlast the freeze. Empty except in the response that starts the freeze.
 
 FreezeList:
   description: A list of freezes.
@@ -84,7 +86,7 @@ ReleaseList:
     total: The number of requests that would be released, including requests that do not fit in `items`.
     notices: >-
       One list of messages for each entry in `items`, in the same order. The messages describe related events, such as a newer request.
-    note: An explanation of which approvals the preview leaves out, as text for people.
+    note: An explanation of which other freezes still apply, and which approvals the preview leaves out, as text for people.
 
 Hold:
   description: A delay of a request's approval, or of the start of an approved action.
