@@ -44,6 +44,16 @@ public sealed class FreezeScheduleTests(SqliteTestSite site) : IClassFixture<Sql
         await Expect(page.Locator("#freeze-banner a")).ToHaveTextAsync("View freeze");
         faults.AddRange(await page.FaultsInEveryLayoutAsync("schedule-list"));
 
+        await olga.OpenAsync("/freezes/new");
+        await page.GetByLabel("Reason").FillAsync("Checkout outage");
+        await olga.GoAsync(olga.Button("Start freeze"));
+        await Expect(page.GetByText("can outlast the validity of production-deploy (1 h)")).ToBeVisibleAsync();
+        faults.AddRange(await page.FaultsInEveryLayoutAsync("freeze-warning"));
+        await olga.GoAsync(page.GetByRole(AriaRole.Link, new() { Name = "Lift…" }));
+        await Expect(page.GetByRole(AriaRole.Heading, new() { Name = "Another freeze still applies" })).ToBeVisibleAsync();
+        faults.AddRange(await page.FaultsInEveryLayoutAsync("freeze-overlap"));
+        await olga.GoAsync(olga.Button("Lift freeze"));
+
         await page.GetByRole(AriaRole.Link, new() { Name = "Lift once" }).ClickAsync();
         await Expect(page.GetByText("This lifts only the occurrence from")).ToBeVisibleAsync();
         faults.AddRange(await page.FaultsInEveryLayoutAsync("schedule-lift"));
