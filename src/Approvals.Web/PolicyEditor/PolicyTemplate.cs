@@ -54,6 +54,11 @@ public sealed record PolicyTemplate(string Key, string Label, string Name, Polic
         {
             Description = "Claim an expense.",
             Everyone = true,
+            // Otherwise a negative amount of any size would skip Finance.
+            AutoReject =
+            [
+                new AutoRejectSpec(new Condition { Path = "/amount", Op = "le", Value = new RawJson("0") }, "The amount must be positive."),
+            ],
             Stages =
             [
                 new StageSpec("Manager", [new RuleSpec([RuleFields.Manager], null) { Fallback = [ExampleGroup.Name.Text] }]),

@@ -36,6 +36,9 @@ public sealed class ExpenseTemplateTests
         using var fay = await site.JoinAsync("fay@example.com", ["approver"], ["finance"]);
         (await olga.TextAsync("/policies/expenses/edit")).ShouldNotContain("Warning:");
         (await PreviewAsync(rita, "1499")).VisibleText().ShouldNotContain(TooFew);
+
+        foreach (var amount in (string[])["-5,000.00", "0"])
+            (await PreviewAsync(rita, amount)).VisibleText().ShouldMatch("will be rejected immediately.*The amount must be positive");
     }
 
     private static async Task<BrowserResponse> PreviewAsync(BrowserClient requester, string amount)
