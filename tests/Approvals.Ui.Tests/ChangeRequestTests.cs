@@ -6,6 +6,23 @@ namespace Approvals.Ui.Tests;
 /// <summary>It has its own server, because a policy changes what other requesters see.</summary>
 public sealed class ChangeRequestTests : IAsyncLifetime
 {
+    private const string ButtonHasOneLineAndRoom = """
+        () => {
+          const button = document.querySelector("[data-changes]");
+          const text = document.createRange();
+          text.selectNodeContents(button);
+          const box = button.getBoundingClientRect();
+          const others = [...document.querySelectorAll(".bar .button")].filter((other) => other !== button && other.checkVisibility());
+          const gapTo = (other) => Math.max(other.left - box.right, box.left - other.right, other.top - box.bottom, box.top - other.bottom);
+          return text.getClientRects().length === 1 && others.every((other) => gapTo(other.getBoundingClientRect()) >= 4);
+        }
+        """;
+
+    private const string BadgeIsBesideTheBell = """
+        () => document.querySelector("#unread").getBoundingClientRect().right
+          <= document.querySelector(".bell .icon").getBoundingClientRect().left
+        """;
+
     private readonly RoleTestSite site = new();
 
     public Task InitializeAsync() => site.InitializeAsync();
@@ -34,6 +51,7 @@ public sealed class ChangeRequestTests : IAsyncLifetime
         await ann.OpenAsync("/approvals/" + first);
         await ann.Comment.FillAsync("The hotel is not covered.");
         await CheckAsync(ann, "changes-button");
+        await ShouldHoldAtEveryWidthAsync(ann, ButtonHasOneLineAndRoom);
         await ann.GoAsync(ann.Button("Request changes"));
         await Expect(ann.Page.GetByLabel("What needs to change?")).ToHaveValueAsync("The hotel is not covered.");
         await ann.Page.GetByLabel("Amount").FillAsync("199,50");
@@ -44,6 +62,8 @@ public sealed class ChangeRequestTests : IAsyncLifetime
         await rita.OpenAsync("/requests");
         await Expect(rita.Page.Locator("main .pill")).ToHaveTextAsync("Changes requested");
         await CheckAsync(rita, "changes-list");
+        await Expect(rita.Page.Locator("#unread")).ToBeVisibleAsync();
+        await ShouldHoldAtEveryWidthAsync(rita, BadgeIsBesideTheBell);
         await rita.OpenAsync("/approvals/" + first);
         await Expect(rita.Page.Locator(".suggested dd")).ToHaveTextAsync(["Requested 500 EUR", "Suggested 199.50 EUR"]);
         await CheckAsync(rita, "changes-decision");
@@ -65,6 +85,15 @@ public sealed class ChangeRequestTests : IAsyncLifetime
     }
 
     private static async Task CheckAsync(Person person, string name) => (await person.Page.FaultsInEveryLayoutAsync(name)).ShouldBeEmpty();
+
+    private static async Task ShouldHoldAtEveryWidthAsync(Person person, string condition)
+    {
+        foreach (var width in (int[])[320, 1280])
+        {
+            await person.Page.SetViewportSizeAsync(width, 800);
+            (await person.Page.EvaluateAsync<bool>(condition)).ShouldBeTrue($"at {width} pixels");
+        }
+    }
 
     private static async Task<string> SubmitAsync(Person requester)
     {
