@@ -9,6 +9,9 @@ internal static class NumberText
 
     public static string Number(long count) => count.ToString("N0", CultureInfo.InvariantCulture);
 
+    /// <summary>Such as <c>1 request</c> or <c>1,200 requests</c>.</summary>
+    public static string Count(long count, string noun) => $"{Number(count)} {noun}{(count == 1 ? "" : "s")}";
+
     /// <summary>A share of 0 to 1 in percent. Only nothing is 0%, and only all is 100%.</summary>
     public static string Share(double share) => share switch
     {

@@ -59,7 +59,7 @@ public sealed record StatisticsModel(int Days, DateTimeOffset Now)
     public string RowsOf(params (string Name, string? Value)[] filters) =>
         WithFilters($"/history?{Range.Query}&dates=created", [(AutomaticChoice.Parameter, Automatic.Value), .. filters]);
 
-    /// <summary>The URL of the pending requests of one workflow or policy.</summary>
+    /// <summary>The URL of the pending requests that this page counts, with one more query parameter.</summary>
     public string PendingOf(string filter, string value) => WithFilters("/?tab=all", [(filter, value)]);
 
     /// <summary>One entry for every day of the period, also for days without a decision.</summary>

@@ -37,7 +37,8 @@ internal static class StatisticsPages
             Service = service,
             Environment = environment,
         };
-        var waiting = Part.TryAsync(WaitingRequests.ReadAsync(reader, context.DatabaseClock(), context.Person(), context.RequestAborted));
+        var waiting = Part.TryAsync(
+            WaitingRequests.ReadAsync(reader, context.DatabaseClock(), context.Person(), filter, context.RequestAborted));
         var figures = Part.TryAsync(reader.StatisticsAsync(filter, context.RequestAborted));
         var perDay = Part.TryAsync(counts.PerDayAsync(filter, context.RequestAborted));
         return Page.Of<StatisticsPage>(new StatisticsModel((to - from).Days, now)

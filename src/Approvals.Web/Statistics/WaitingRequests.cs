@@ -1,4 +1,5 @@
 using Approvals.Application.Reading;
+using Approvals.Application.Statistics;
 using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
@@ -29,10 +30,19 @@ public sealed record WaitingRequests(IReadOnlyList<ApprovalView> Oldest, int Cou
 
     public required IReadOnlyDictionary<Guid, RequestName> Names { get; init; }
 
+    /// <param name="selected">The page's filter. Its period is ignored, so that the longest waits are never hidden.</param>
     public static async Task<WaitingRequests> ReadAsync(
-        IApprovalReader reader, DatabaseClock clock, Caller person, CancellationToken aborted)
+        IApprovalReader reader, DatabaseClock clock, Caller person, StatisticsFilter selected, CancellationToken aborted)
     {
-        var pending = await reader.PendingAsync(person, new PendingFilter { Sort = PendingSort.Created, Limit = MaxRead }, aborted);
+        var filter = new PendingFilter
+        {
+            Policy = selected.Policy,
+            Service = selected.Service,
+            Environment = selected.Environment,
+            Sort = PendingSort.Created,
+            Limit = MaxRead,
+        };
+        var pending = await reader.PendingAsync(person, filter, aborted);
         var oldest = pending.Items.Where(approval => approval.Ready is null).Select(clock.ViewOf).ToList();
         return new WaitingRequests(oldest, pending.Items.Count + pending.Unreadable.Count, pending.Next is null)
         {
