@@ -300,7 +300,7 @@ internal static class QueryValues
         "pending" => Number(200, 599, 404),
         "rejected" => Number(200, 599, 403),
         "cancelled" => Number(200, 599, 410),
-        "mine" or "own" or "all" or "unread" or "dryRun" or "untilCollected" or "warnings" =>
+        "mine" or "own" or "all" or "unread" or "dryRun" or "untilCollected" or "warnings" or "changesRequested" =>
             new OpenApiSchema { Type = JsonSchemaType.Boolean, Default = JsonValue.Create(false) },
         "automatic" => new OpenApiSchema { Type = JsonSchemaType.Boolean },
         "from" or "to" or "createdFrom" or "createdTo" => new OpenApiSchema { Type = JsonSchemaType.String, Format = "date-time" },

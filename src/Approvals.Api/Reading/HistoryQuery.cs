@@ -26,6 +26,7 @@ public sealed record HistoryQuery(HistoryFilter Filter, byte[] Digest)
             Environment = query.Text("environment"),
             Result = query.Word("result", Results, null),
             Cause = query.Word("cause", Causes, null),
+            RequestsChanges = query.Flag("changesRequested"),
             IsAutomatic = query.OptionalFlag("automatic"),
             CreatedFrom = query.Time("createdFrom"),
             CreatedTo = query.Time("createdTo"),
@@ -45,6 +46,7 @@ public sealed record HistoryQuery(HistoryFilter Filter, byte[] Digest)
             .. Lists.IfAnySet(filter.EffectiveStatus),
             .. Lists.IfAnySet(filter.IsAutomatic),
             .. Lists.IfAnySet(filter.Service, filter.Environment, filter.Result),
+            .. Lists.IfAnySet(filter.RequestsChanges ? "changesRequested" : null),
         ]);
         return ValueTask.FromResult(new HistoryQuery(filter with { After = Cursor.Read(cursor, digest) }, digest));
     }

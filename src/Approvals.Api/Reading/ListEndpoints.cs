@@ -60,6 +60,7 @@ internal static class ListEndpoints
             .WithQuery("service", Lists.ServiceDescription).WithQuery("environment", Lists.EnvironmentDescription)
             .WithQuery("result", Result, HistoryQuery.Results.Keys)
             .WithQuery("cause", "Filters by the cause of the decision. superseded includes superseded approvals.", HistoryQuery.Causes.Keys)
+            .WithQuery("changesRequested", "If true, returns only the rejections that request changes.")
             .WithQuery("automatic", Lists.AutomaticDescription).WithQuery("own", Own)
             .WithQuery("createdFrom", "Returns only approvals created at or after this time.").WithQuery("createdTo", "Returns only approvals created before this time.")
             .WithQuery("workflowId", "Filters by workflow ID.").WithQuery("tag", "Filters by tag, in the format key:value. The key and the value can contain colons.")

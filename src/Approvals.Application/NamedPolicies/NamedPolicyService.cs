@@ -37,6 +37,17 @@ public sealed class NamedPolicyService(
         return caller.ReadsEverything ? policies.InForce : caller.Is(Roles.Requester) ? policies.For(caller) : [];
     }
 
+    /// <summary>The policies that the caller may know, including deleted ones, and those of requests that the caller can read.</summary>
+    public async Task<IReadOnlyList<NamedPolicy>> KnownToAsync(Caller caller, IEnumerable<Approval> readable)
+    {
+        var policies = await CurrentAsync().ConfigureAwait(false);
+        var known = readable.Select(approval => approval.Request.Policy?.Name).OfType<string>().ToHashSet(StringComparer.Ordinal);
+        if (caller.Is(Roles.Requester))
+            known.UnionWith(policies.For(caller).Concat(policies.DeletedFor(caller)).Select(policy => policy.Name));
+        var selected = policies.All.Where(policy => caller.ReadsEverything || known.Contains(policy.Name));
+        return [.. selected.OrderBy(policy => policy.Name, StringComparer.Ordinal)];
+    }
+
     /// <summary>A policy as the caller may know it; null if there is none.</summary>
     /// <param name="version">Null: the newest.</param>
     public async Task<NamedPolicy?> FindAsync(string name, int? version, Caller caller, CancellationToken cancellationToken) => version is null

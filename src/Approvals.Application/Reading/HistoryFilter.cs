@@ -30,6 +30,9 @@ public sealed record HistoryFilter
 
     public Cause? Cause { get; init; }
 
+    /// <summary>True selects only the rejections that request changes.</summary>
+    public bool RequestsChanges { get; init; }
+
     /// <summary>True selects the requests that a policy or an allowance approved automatically, and false selects all others.</summary>
     public bool? IsAutomatic { get; init; }
 

@@ -49,6 +49,8 @@ internal sealed class HistoryIndexes
     {
         if (filter.Status is not (null or ApprovalStatus.Approved))
             AddUnapproved(EnumNames.Of(filter.Status.Value));
+        else if (filter.RequestsChanges)
+            AddUnapproved(EnumNames.Of(ApprovalStatus.Rejected));
         if (filter.Result is { } result)
             AddEqual($"{Result} = @value", EnumNames.Of(result), "approval_requests_result");
         switch (filter.EffectiveStatus)

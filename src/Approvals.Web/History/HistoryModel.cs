@@ -1,4 +1,5 @@
 using Approvals.Application.Reading;
+using Approvals.Domain.NamedPolicies;
 
 namespace Approvals.Web.History;
 
@@ -12,8 +13,8 @@ public sealed record HistoryModel(HistoryView View, ApprovalList Found)
     /// <summary>In the time zone of the reader.</summary>
     public DateOnly Today { get; init; }
 
-    /// <summary>The names of the policies to suggest in the filter.</summary>
-    public IReadOnlyList<string> Policies { get; init; } = [];
+    /// <summary>The policies to offer in the filter, including deleted ones.</summary>
+    public IReadOnlyList<NamedPolicy> Policies { get; init; } = [];
 
     /// <summary>Whether days are those of the reader, and not of UTC.</summary>
     public required bool IsZoneKnown { get; init; }

@@ -50,7 +50,7 @@ internal static class HistoryPages
             Now = time.GetUtcNow(),
             IsZoneKnown = zone is not null,
             Today = DateOnly.FromDateTime(LocalTime.ToLocalTime(time.GetUtcNow(), zone ?? NamedTimeZone.Utc)),
-            Policies = [.. ((await Part.TryAsync(policies.VisibleAsync(context.Person()))).Value ?? []).Select(policy => policy.Name)],
+            Policies = (await Part.TryAsync(policies.KnownToAsync(context.Person(), found.Items))).Value ?? [],
         });
     }
 

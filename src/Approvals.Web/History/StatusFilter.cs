@@ -1,14 +1,16 @@
 using Approvals.Api.Reading;
 using Approvals.Domain;
+using Approvals.Facts.Summary;
 using Approvals.Http.Queries;
 
 namespace Approvals.Web.History;
 
 /// <summary>
-/// The Status filter of the history. A URL can combine <c>status</c>, <c>effectiveStatus</c> and <c>cause</c>. The form has one field,
-/// so it sends such a combination as a list, such as <c>status=rejected,timeout</c>.
+/// The Status filter of the history. A URL can combine <c>status</c>, <c>effectiveStatus</c>, <c>cause</c> and
+/// <c>changesRequested</c>. The form has one field, so it sends such a combination as a list, such as <c>status=rejected,timeout</c>.
 /// </summary>
-public sealed record StatusFilter(ApprovalStatus? Outcome = null, EffectiveStatus? Effective = null, Cause? DecidedBy = null)
+public sealed record StatusFilter(
+    ApprovalStatus? Outcome = null, EffectiveStatus? Effective = null, Cause? DecidedBy = null, bool RequestsChanges = false)
 {
     private static readonly Choice[] Offered =
     [
@@ -17,6 +19,7 @@ public sealed record StatusFilter(ApprovalStatus? Outcome = null, EffectiveStatu
         new("expired", "Expired", new(Effective: EffectiveStatus.Expired)),
         new("revoked", "Revoked or superseded", new(Effective: EffectiveStatus.Revoked)),
         new("rejected", "Rejected", new(ApprovalStatus.Rejected)),
+        new("changes-requested", ChangeSummary.Title, new(RequestsChanges: true)),
         new("cancelled", "Cancelled", new(ApprovalStatus.Cancelled)),
         new("superseded", "Replaced", new(DecidedBy: Cause.Superseded)),
         new("timeout", "Timed out", new(DecidedBy: Cause.Timeout)),
@@ -51,7 +54,8 @@ public sealed record StatusFilter(ApprovalStatus? Outcome = null, EffectiveStatu
     {
         var separate = new StatusFilter(
             Effective: query.Word("effectiveStatus", HistoryQuery.EffectiveStatuses, null),
-            DecidedBy: query.Word("cause", HistoryQuery.Causes, null));
+            DecidedBy: query.Word("cause", HistoryQuery.Causes, null),
+            RequestsChanges: query.Flag("changesRequested"));
         var values = query.Text("status")?.Split(',') ?? [];
         var combined = All.Where(choice => values.Contains(choice.Value, StringComparer.Ordinal))
             .Aggregate(separate, (filter, choice) => filter.With(choice.Filter));
@@ -74,7 +78,7 @@ public sealed record StatusFilter(ApprovalStatus? Outcome = null, EffectiveStatu
 
     /// <summary>Takes from the other filter only the parts that this one lacks.</summary>
     private StatusFilter With(StatusFilter other) =>
-        new(Outcome ?? other.Outcome, Effective ?? other.Effective, DecidedBy ?? other.DecidedBy);
+        new(Outcome ?? other.Outcome, Effective ?? other.Effective, DecidedBy ?? other.DecidedBy, RequestsChanges || other.RequestsChanges);
 
     private sealed record Choice(string Value, string Label, StatusFilter Filter);
 }

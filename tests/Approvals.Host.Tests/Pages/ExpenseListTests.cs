@@ -1,3 +1,4 @@
+using System.Net;
 using Approvals.Host.Tests.Accounts;
 using Approvals.Host.Tests.Browser.Support;
 using Approvals.Testing;
@@ -86,6 +87,82 @@ public sealed class ExpenseListTests
         page.VisibleText().ShouldNotContain("workflow");
         page.Text.ShouldContain(">1 decided</a>");
         page.Text.ShouldNotContain(">2</a>");
+    }
+
+    [Fact]
+    public async Task Statistics_name_the_total_of_each_share_and_filter_the_pending_requests()
+    {
+        await using var site = await StartWithPolicyAsync("sqlite");
+        using var bob = await site.JoinAsync("bob@example.com", ["requester", "auditor"]);
+        await DecideAsync(bob, "Train", new { amount = 640 });
+        await AskAsync(bob, "Taxi", new { amount = 20 });
+
+        var page = await bob.GetAsync("/statistics?policy=expenses");
+
+        page.VisibleText().ShouldMatch("Timed out 0.0% of 1 decided request .*Escalated 0.0% of 2 requests");
+        page.VisibleText().ShouldContain("1 request is waiting for a decision. Filtered by policy expenses.");
+        page.Text.ShouldContain("1 decision from");
+        foreach (var filter in (string[])["policy", "service", "environment"])
+            (await bob.TextAsync($"/statistics?{filter}=other")).ShouldContain("No requests are waiting", Case.Sensitive, filter);
+    }
+
+    [Fact]
+    public async Task History_offers_the_export_with_form_fields_even_after_the_policy_is_deleted()
+    {
+        await using var site = await StartWithPolicyAsync("sqlite");
+        using var ann = await site.JoinAsync("ann@example.com", ["approver"]);
+        using var bob = await site.JoinAsync("bob@example.com", ["requester", "auditor"]);
+        var id = await AskAsync(bob, "Train", new { amount = 640 });
+        (await ann.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/approve")).Status.ShouldBe(200);
+        const string Export = "/history.csv?policy=expenses&automatic=false";
+        (await ann.TextAsync("/history")).ShouldContain("Download CSV with form fields: expenses");
+
+        (await site.CallAsync(Operator, HttpMethod.Delete, "/api/policies/expenses")).Status.ShouldBe(204);
+
+        foreach (var reader in (BrowserClient[])[ann, bob])
+        {
+            var page = await reader.GetAsync("/history");
+            page.Text.ShouldContain(">expenses (deleted)</option>");
+            page.Text.ShouldContain(WebUtility.HtmlEncode(Export));
+            (await reader.GetAsync(Export)).Text.ShouldMatch("(?s)Amount \\(EUR\\).*\"640\"");
+        }
+
+        using var eva = await site.JoinAsync("eva@example.com", ["approver"]);
+        (await eva.GetAsync("/history")).Text.ShouldNotContain("expenses");
+    }
+
+    [MatrixTheory]
+    [MemberData(nameof(Databases))]
+    public async Task History_selects_only_the_rejections_that_request_changes(string provider)
+    {
+        await using var site = await StartAsync(provider);
+        using var ann = await site.JoinAsync("ann@example.com", ["approver"]);
+        using var bob = await site.JoinAsync("bob@example.com", ["requester", "auditor"]);
+        var suggestion = new Dictionary<string, string>(StringComparer.Ordinal) { ["/note"] = "a\0b" };
+        var changed = await RejectAsync(new { reason = "Too much", changesRequested = true, suggestion });
+        var lookalike = await RejectAsync(new { reason = "\"changesRequested\":true", inputs = new { changesRequested = true } });
+
+        (await ann.GetAsync("/history")).Text.ShouldContain("<option value=\"changes-requested\">Changes requested<");
+        string[] paths =
+            ["/history?status=changes-requested", "/history.csv?changesRequested=true", "/api/approvals/history?changesRequested=true"];
+        foreach (var (reader, path) in paths.SelectMany(path => new[] { (ann, path), (bob, path) }))
+        {
+            var found = (await reader.GetAsync(path)).Text;
+            found.ShouldContain(changed, Case.Sensitive, path);
+            found.ShouldNotContain(lookalike, Case.Sensitive, path);
+        }
+
+        (await ann.GetAsync(paths[0])).Text.ShouldContain(paths[1]);
+
+        async Task<string> RejectAsync(object vote)
+        {
+            var inputs = new[] { new { name = "changesRequested", type = "boolean" } };
+            var request = new { title = "Train", approvers = new[] { "user:ann@example.com" }, context = new { note = "a" }, inputs };
+            var id = (await bob.CallAsync(HttpMethod.Post, "/api/approvals", request)).Json.GetProperty("id").GetString()!;
+            var rejected = await ann.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/reject", vote);
+            rejected.Status.ShouldBe(200, rejected.Text);
+            return id;
+        }
     }
 
     private static async Task<LocalSite> StartWithPolicyAsync(string provider)
