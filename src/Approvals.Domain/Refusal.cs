@@ -7,7 +7,7 @@ using Approvals.Domain.Revoking;
 namespace Approvals.Domain;
 
 /// <summary>Why a command had no effect, for the caller.</summary>
-/// <param name="Detail">A sentence for people, which every channel shows as it is.</param>
+/// <param name="Detail">A sentence for people. Pages reword the codes whose details are written for API clients.</param>
 /// <param name="Errors">Messages by field, if the refusal is about fields.</param>
 public sealed record Refusal(RefusalCode Code, string Detail, IReadOnlyDictionary<string, string[]>? Errors = null)
 {

@@ -269,7 +269,7 @@ public sealed class DecisionTests(BrowserTestSite site)
         await Expect(entries.Filter(new() { HasText = "Goes through" })).ToHaveTextAsync("Goes through: approved");
         await Expect(entries.Filter(new() { HasText = "Waits for one more" })).ToHaveTextAsync("Waits for one more: vote recorded, waiting on other approvers");
         if (!script)
-            await Expect(entries.Filter(new() { HasText = "Gone meanwhile" })).ToContainTextAsync("The approval was cancelled");
+            await Expect(entries.Filter(new() { HasText = "Gone meanwhile" })).ToContainTextAsync("no longer pending. Cancelled by");
     }
 
     /// <summary>Without JavaScript, because the script would show the new stage at once.</summary>

@@ -6,6 +6,7 @@ using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 using Approvals.Facts.Notices;
 using Approvals.Facts.Sources;
+using Approvals.Facts.Summary;
 
 namespace Approvals.Application.Review;
 
@@ -81,7 +82,7 @@ public sealed class RequestNoticeReader(IRelatedRequests requests, IDisplayNames
         var replaced = group is null ? [] : await groups.FindSinceLastStartAsync(approval, group, token);
         var objections = new EarlierObjections(approval, replaced, mayRead);
         var quoted = new[] { notices.Rejection, notices.Duplicate }.OfType<Approval.Decided>().ToList();
-        List<Principal> named = [.. quoted.SelectMany(other => other.Decision.By), .. remarks.Authors, .. objections.Authors];
+        List<Principal> named = [.. quoted.SelectMany(DecisionMakers.NamedIn), .. remarks.Authors, .. objections.Authors];
         if (departed is not null)
             named.Add(departed);
         var namedAt = quoted.Select(other => other.CreatedAt).Append(objections.Since).Min();

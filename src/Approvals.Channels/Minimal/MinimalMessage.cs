@@ -58,7 +58,7 @@ internal sealed record MinimalMessage(string Headline, IReadOnlyList<MinimalMess
         var requests = message.Digest.DistinctBy(item => item.ApprovalId).ToList();
         var omitted = requests.Count > MostRequests ? $" Requests not listed here: {requests.Count - MostRequests}." : "";
         return new(
-            $"{message.Digest.Count} notifications", [.. requests.TakeLast(MostRequests).Select(RequestOf)],
+            Quantity.Of(message.Digest.Count, "notification"), [.. requests.TakeLast(MostRequests).Select(RequestOf)],
             $"The details could not be shown in this message. Open each request to review it.{omitted}");
     }
 

@@ -108,12 +108,12 @@ internal static class DelegationRules
         var delegated = approval with { Delegations = [.. approval.Delegations, delegation] };
         var why = command switch
         {
-            { To.IsUser: false } => "You can delegate only to a user (user:NAME).",
-            { ToPerson.IsActive: false } => $"The name {command.To} no longer belongs to any user. Choose another delegate.",
+            { To.IsUser: false } => "You can delegate only to a user, not to a group or service.",
+            { ToPerson.IsActive: false } => $"The name {command.To.Name} no longer belongs to any user. Choose another delegate.",
             _ when to == self || command.Caller.Participant.MayBe(standIn.Participant, approval.CreatedAt) => "You cannot delegate your vote to yourself.",
             _ when approval.KeepsFromDeciding(standIn) =>
                 approval.MayBeRequester(standIn) ? "You cannot delegate a vote to the requester." : "You cannot delegate a vote to the initiator.",
-            _ when approval.DelegationFrom(command.Caller) is { } existing => $"You have already delegated your vote to {existing.To}. Revoke that delegation first.",
+            _ when approval.DelegationFrom(command.Caller) is { } existing => $"You have already delegated your vote to {existing.To.Name}. Revoke that delegation first.",
             // The votes are left out, because a vote that is retracted no longer holds a right back from the next person in the chain.
             _ when LeadsTo(approval with { Votes = [] }, standIn, to, command.Caller) => "This delegation would create a loop back to you. Choose another delegate.",
             // A person may delegate to somebody who could still retract a vote, but an out-of-office setting must not take the vote to where nobody can use it.

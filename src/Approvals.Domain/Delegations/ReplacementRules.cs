@@ -41,7 +41,7 @@ internal static class ReplacementRules
     }
 
     private static GuardResult? MustBeUser(Principal from) =>
-        from.IsUser ? null : GuardResult.Refused(RefusalCode.DelegationRefused, $"Only a user can be replaced, and {from} is not a user.");
+        from.IsUser ? null : GuardResult.Refused(RefusalCode.DelegationRefused, $"Only a user can be replaced, and {from.Name} is not a user.");
 
     /// <summary>On its creator's run, an operator's key can do only what the requester can, because it hides who chose the approver.</summary>
     private static GuardResult? AsOperator(DecisionContext context, ApprovalCommand.Replace command, VotingRight right)
@@ -65,7 +65,7 @@ internal static class ReplacementRules
     private static GuardResult? AsRequester(Approval approval, ApprovalCommand.Replace command, VotingRight right) =>
         approval.Request.Policy is { } policy ? GuardResult.Refused(RefusalCode.PolicyViolation, $"The approvers are set by policy {policy.Name}. Ask an operator to replace an approver who has left.")
         : command.FromPerson is { } person && !person.Holds(command.From, approval.CreatedAt) && (right.Received.Count == 0 || IsDelegateWhoLeft(approval, command.From, person)) ? null
-        : GuardResult.Refused(RefusalCode.Forbidden, $"{command.From} can still vote, so only an operator can replace them.");
+        : GuardResult.Refused(RefusalCode.Forbidden, $"{command.From.Name} can still vote, so only an operator can replace them.");
 
     /// <summary>A delegate keeps the vote under any name, so it is not enough that somebody else has this one.</summary>
     private static bool IsDelegateWhoLeft(Approval approval, Principal name, Person last) =>
@@ -89,22 +89,22 @@ internal static class ReplacementRules
     /// <summary>Otherwise the replacement would approve on behalf of someone who may not approve their own request.</summary>
     private static GuardResult? HasVoteToHandOver(Approval approval, ApprovalCommand.Replace command) =>
         approval.Request.KeepsFromDeciding(command.From)
-            ? GuardResult.Refused(RefusalCode.DelegationRefused, $"{command.From} started this request and has no vote to hand over.")
+            ? GuardResult.Refused(RefusalCode.DelegationRefused, $"{command.From.Name} started this request and has no vote to hand over.")
             : null;
 
     private static GuardResult? Waited(Approval approval, ApprovalCommand.Replace command, VotingRight right)
     {
         if (right is { Own.Count: 0, Received.Count: 0 })
-            return GuardResult.Refused(RefusalCode.DelegationRefused, $"{command.From} is not an approver for this request.");
+            return GuardResult.Refused(RefusalCode.DelegationRefused, $"{command.From.Name} is not an approver for this request.");
         if (approval.DelegationFrom(command.From) is not null)
         {
             var holder = DelegationChain.Of(approval).HolderOf(command.From);
-            var detail = $"{holder} votes on behalf of {command.From}. Replace the delegate instead.";
+            var detail = $"{holder.Name} votes on behalf of {command.From.Name}. Replace the delegate instead.";
             return GuardResult.Refused(RefusalCode.DelegationRefused, detail);
         }
 
         return approval.VoteOf(command.From) is null
             ? null
-            : GuardResult.Refused(RefusalCode.AlreadyVoted, $"{command.From} has already voted.");
+            : GuardResult.Refused(RefusalCode.AlreadyVoted, $"{command.From.Name} has already voted.");
     }
 }

@@ -137,7 +137,7 @@ internal static class VoteRules
         ? null
         : GuardResult.Refused(RefusalCode.AlreadyVoted, context.Approval!.OwnVoteOf(caller) is not null
             ? "You have already cast a different vote. Retract it before you vote again."
-            : $"You cannot vote because {vote.By}, who shares a user name or email address with you, has already voted.");
+            : $"You cannot vote because {vote.By.Name}, who shares a user name or email address with you, has already voted.");
 
     private static GuardResult? InOpenStage(DecisionContext context, VotingRight right)
     {

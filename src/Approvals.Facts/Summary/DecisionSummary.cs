@@ -29,7 +29,8 @@ public sealed record DecisionSummary(string Title, Sentence How, DateTimeOffset 
         if (ChangeSummary.Of(request) is not { } changes)
             return new(request.Decision.Outcome.ToString(), HowOf(request, most), request.Decision.At, DecisionReason.Of(request));
         var feedback = changes.Feedback is { } text ? Sentence.Plain(Credentials.Mask(text)) : null;
-        return new(ChangeSummary.Title, Sentence.Of($"by {changes.Vote.By}"), request.Decision.At, feedback) { Changes = changes };
+        var author = DecisionMakers.Of(changes.Vote.By, changes.Vote.OnBehalfOf);
+        return new(ChangeSummary.Title, Sentence.Of($"by {author}"), request.Decision.At, feedback) { Changes = changes };
     }
 
     public static DecisionSummary Of(Revocation revocation)
@@ -43,16 +44,17 @@ public sealed record DecisionSummary(string Title, Sentence How, DateTimeOffset 
         { ReadyAt: not null, Decision: { Outcome: Outcome.Rejected, Cause: Cause.Timeout } } =>
             Sentence.Plain("because it was on hold for too long"),
         { ReadyAt: not null, Decision.Outcome: Outcome.Approved } =>
-            Sentence.Of($"{HowOf(request.Decision, most)}, and released from its hold"),
+            Sentence.Of($"{CauseOf(request, most)}, and released from its hold"),
         _ when request.IsRejectedForPromotion() => Sentence.Plain($"because it had not succeeded in {request.Request.Promotion!.From}"),
         _ when request.IsRejectedForWindow() => Sentence.Plain("because its start window had already ended"),
         _ when request.IsRejectedForHold() => Sentence.Plain("because the requester can't wait until the hold ends"),
-        _ => HowOf(request.Decision, most),
+        _ => CauseOf(request, most),
     };
 
-    private static Sentence HowOf(Decision decision, int most)
+    private static Sentence CauseOf(Approval.Decided request, int most)
     {
-        var people = Sentence.List(decision.By, most: most);
+        var decision = request.Decision;
+        var people = DecisionMakers.Of(request, most);
         return decision.Cause switch
         {
             Cause.Cancel when decision.By is [var actor] => By(actor),

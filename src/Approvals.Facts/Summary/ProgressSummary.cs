@@ -17,6 +17,9 @@ public sealed class ProgressSummary
     /// <summary>Such as <c>1 of 2</c>, or with several stages <c>Stage 2 of 3 (security): 1 of 2</c>.</summary>
     public string Count => HasSeveralStages ? $"Stage {Position(approval.Stage)}: {Votes}" : Votes;
 
+    /// <summary>The noun that follows <see cref="Count"/>.</summary>
+    public string Unit => Quorum.Required == 1 ? "approval" : "approvals";
+
     /// <summary>The count for a list row, which has no room for the name of the stage.</summary>
     public string ShortCount =>
         HasSeveralStages ? string.Create(CultureInfo.InvariantCulture, $"Stage {approval.Stage + 1}: {Votes}") : Votes;

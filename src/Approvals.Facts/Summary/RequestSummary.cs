@@ -63,6 +63,9 @@ public sealed class RequestSummary(Approval approval, DateTimeOffset now)
     /// <summary>The revocation, or else the decision, so that a revoked approval is never presented as valid.</summary>
     public DecisionSummary? LatestDecision => Revocation ?? Decision;
 
+    /// <inheritdoc cref="ReasonTimes"/>
+    public string FormatReason(string reason, Func<DateTimeOffset, string> formatTime) => ReasonTimes.Format(approval, reason, formatTime);
+
     /// <summary>Whether the approved action has started. Null if the request has no action, or if its result says more.</summary>
     public string? Start => approval is Approval.Decided decided ? StartText.Of(decided) : null;
 

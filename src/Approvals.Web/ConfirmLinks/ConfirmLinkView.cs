@@ -100,8 +100,8 @@ public sealed record ConfirmLinkView(int Status, string Heading, string Text)
     public static ConfirmLinkView SignIn(string signInUrl) =>
         new(401, "Sign in to decide", "No vote was recorded. Sign in to verify your identity.") { SignInUrl = signInUrl };
 
-    public static ConfirmLinkView Refused(Approval approval, Refusal refusal) =>
-        new(Problems.Of(refusal, null).Status, RequestName.Of(approval).Line, refusal.Detail)
+    public static ConfirmLinkView Refused(Approval approval, Refusal refusal, string text) =>
+        new(Problems.Of(refusal, null).Status, RequestName.Of(approval).Line, text)
         {
             Address = AddressOf(approval),
             NewerAddress = (approval as Approval.Decided)?.Decision.SupersededBy is { } newer ? $"/approvals/{newer}" : null,

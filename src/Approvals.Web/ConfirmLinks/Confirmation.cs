@@ -21,6 +21,7 @@ using Approvals.Facts.Offers;
 using Approvals.Http.Addresses;
 using Approvals.Http.Authentication;
 using Approvals.Http.Binding;
+using Approvals.Web.Errors;
 using Approvals.Web.Facts;
 using Approvals.Web.Offers;
 using Approvals.Web.Rendering;
@@ -84,7 +85,7 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
         if (!Visibility.MayRead(approval, caller))
             return new Link(ConfirmLinkView.NotAsked);
         if (known.IsUnlinked)
-            return new Link(ConfirmLinkView.Refused(approval, TrustedRights.UnlinkedAddress));
+            return new Link(await RefusedAsync(context, approval, TrustedRights.UnlinkedAddress));
         return token.Used ? new Link(ConfirmLinkView.Used(approval)) : new Link(null, token, approval, caller);
     }
 
@@ -93,9 +94,9 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
     {
         var (approval, caller, now) = (link.Approval!, link.Caller!, time.GetUtcNow());
         if (approval.Revision != link.Token!.Revision)
-            return ConfirmLinkView.Refused(approval, Refusal.OtherRevision(approval));
+            return await RefusedAsync(context, approval, Refusal.OtherRevision(approval));
         if (approval is Approval.Decided decided)
-            return ConfirmLinkView.Refused(approval, Refusal.AlreadyDecided(decided));
+            return await RefusedAsync(context, approval, Refusal.AlreadyDecided(decided));
         var people = ShownNames.In(approval).Append(caller.Name).ToList();
         var names = ShownNames.WholeOf(people, await displayNames.TryFindAsync(people, approval.CreatedAt, context.RequestAborted));
         var actions = await stranded.WithWarningAsync(approval, AvailableActions.Of(approval, caller, now), context.RequestAborted);
@@ -104,6 +105,9 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
         var note = await context.RequestServices.GetRequiredService<KeyCreatorNotes>().FindAsync(approval, caller, context.RequestAborted);
         return view with { Shown = await RenderAsync(context, approval, caller), KeyNote = note, HighlightsReject = leansToReject };
     }
+
+    private static async Task<ConfirmLinkView> RefusedAsync(HttpContext context, Approval approval, Refusal refusal) =>
+        ConfirmLinkView.Refused(approval, refusal, await RefusalText.OfAsync(context, refusal, approval));
 
     private async Task<ConfirmLinkView> AskAgainAsync(HttpContext context, Link link, ConfirmForm form, string error)
     {
@@ -142,8 +146,10 @@ public sealed class Confirmation(IConfirmTokens tokens, IApprovalReader reader, 
             return await AskAgainAsync(context, link, form, ShownNotices.Outdated.Detail);
         if (result.Refusal is { Code: RefusalCode.SignInRequired } tooOld)
             throw new SignInRequiredException(tooOld);
+        if (result.Refusal is { Code: RefusalCode.IdempotencyKeyReused })
+            return ConfirmLinkView.Used(approval);
         if (result.Refusal is { } refusal)
-            return refusal.Code == RefusalCode.IdempotencyKeyReused ? ConfirmLinkView.Used(approval) : ConfirmLinkView.Refused(approval, refusal);
+            return await RefusedAsync(context, result.Approval ?? approval, refusal);
         return await tokens.RedeemAsync(digest, CancellationToken.None) || result.Changed ? ConfirmLinkView.Done(result.Approval!, form.Verdict == "reject") : ConfirmLinkView.Used(approval);
     }
 

@@ -58,6 +58,8 @@ internal static class BatchForms
             .Where(one => !setAside.ContainsKey(one.Id))
             .Select(one => WithWhatWasShown(one, approvable.GetValueOrDefault(one.Id), form));
         var votes = await approvals.SendAllAsync(sent, context.RequestAborted);
+        // Read first, because concurrent reads would all write to the context.
+        await ReaderTimeZone.FindAsync(context);
         var results = await Task.WhenAll(votes.Select(vote => ResultOfAsync(vote, context, reader)));
         return await desk.ShowAsync(context, results.Concat(setAside.Values).ToArray(), ViewOf(form));
     }
@@ -177,8 +179,10 @@ internal static class BatchForms
 
     private static async Task<BatchEntryResult> ResultOfAsync(BatchedVote vote, HttpContext context, IApprovalReader reader)
     {
+        if (vote.Result is { Refusal: { } refusal, Approval: var current })
+            return new BatchEntryResult(vote.Id.ToString(), current, await RefusalText.OfAsync(context, refusal, current));
         if (vote.Result is { } result)
-            return new BatchEntryResult(vote.Id.ToString(), result.Approval, result.Refusal?.Detail);
+            return new BatchEntryResult(vote.Id.ToString(), result.Approval, null);
         // By now the database may answer again. The title tells people more than the id.
         var now = (await Part.TryAsync(reader.FindAsync(vote.Id, context.Person(), context.RequestAborted))).Value;
         var isUnknown = vote.Failure is JournalUnavailableException { CannotWrite: false };

@@ -46,7 +46,8 @@ internal static class ReviewForms
         // Read again, because the page compares what it shows with the journal, and the state in a reply lacks the hash of its newest row.
         if (await reader.FindAsync(context) is not { } now)
             return Page.Of<ErrorPage>(ErrorModel.NoApproval, StatusCodes.Status404NotFound);
-        var fault = new ReviewModel.Outcome(refusal.Detail, IsFault: true) { Errors = refusal.Errors ?? new Dictionary<string, string[]>(StringComparer.Ordinal) };
+        var why = await RefusalText.OfAsync(context, refusal, now);
+        var fault = new ReviewModel.Outcome(why, IsFault: true) { Errors = refusal.Errors ?? new Dictionary<string, string[]>(StringComparer.Ordinal) };
         return await AnswerAsync(now, fault, Problems.Of(refusal, now).Status);
 
         // The same page with the question and with what was typed.
@@ -56,6 +57,6 @@ internal static class ReviewForms
 
     /// <summary>The vote will name the present revision, so the page says when the person read it with another one.</summary>
     private static ReviewModel.Outcome? OtherQuestion(Approval approval, int? revision) => approval is Approval.Pending && revision is not null && revision != approval.Revision
-        ? new ReviewModel.Outcome(Refusal.OtherRevision(approval).Detail, IsFault: true)
+        ? new ReviewModel.Outcome(RefusalText.Of(Refusal.OtherRevision(approval), approval), IsFault: true)
         : null;
 }

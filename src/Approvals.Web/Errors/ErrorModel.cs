@@ -87,6 +87,10 @@ public sealed record ErrorModel(int? Status, string Title, string Text, string? 
             Errors = [.. (problem.Errors ?? new Dictionary<string, string[]>(StringComparer.Ordinal)).Select(error => $"{error.Key}: {string.Join(' ', error.Value)}")],
         },
         500 => new(500, "Something went wrong", "The error has been logged. If it happens again, contact an operator.", Address(context)) { TraceId = Problem.TraceIdOf(context) },
+        _ when problem.Kind == ErrorKind.Expired => new(
+            problem.Status, "This change can no longer be applied",
+            "Its approval has expired or was revoked, or the proposed API key would already have expired. Propose the change again."),
+        _ when problem.Kind == ErrorKind.IdempotencyKeyReused => NotSubmitted(RefusalText.KeyReused) with { Status = problem.Status },
         _ => new(problem.Status, problem.Kind.Title, problem.Detail),
     };
 

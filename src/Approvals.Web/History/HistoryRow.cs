@@ -2,6 +2,7 @@ using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Facts.Naming;
+using Approvals.Facts.Summary;
 
 namespace Approvals.Web.History;
 
@@ -30,6 +31,6 @@ public sealed record HistoryRow(Guid Id, long Version, RequestName Name)
 
     /// <summary>The principals that the rows of these requests show.</summary>
     public static IEnumerable<Principal> PeopleOf(IEnumerable<Approval> approvals) => approvals.OfType<Approval.Decided>()
-        .SelectMany(approval => approval.Decision.By.Append<Principal?>(approval.Request.Requester).Append(approval.Request.Initiator))
+        .SelectMany(approval => DecisionMakers.NamedIn(approval).Append(approval.Request.Requester).Append(approval.Request.Initiator))
         .OfType<Principal>();
 }

@@ -38,15 +38,15 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
         ? RequestName.Of(approval).Line
         : RequestName.OfUnreadable(notification.Title).Line;
 
-    /// <summary>The subject of the sentence that <see cref="TextOf(InAppNotification, ShownNames)"/> completes, or null.</summary>
+    /// <summary>The subject of the sentence that the notification's text completes, or null.</summary>
     public Principal? ActorOf(InAppNotification notification, ShownNames names) =>
         Events.GetValueOrDefault(notification.Id) is { } recorded && ActionOf(recorded, names) is not null ? recorded.Actor : null;
 
     /// <summary>What happened, with the outcome and who decided where the notification is about a decision.</summary>
-    public string TextOf(InAppNotification notification, ShownNames names)
+    public string TextOf(InAppNotification notification, ShownNames names, Func<DateTimeOffset, string> formatTime)
     {
         if (DecisionOf(notification) is { } decided)
-            return TextOf(DecisionSummary.Of(decided), names);
+            return TextOf(decided, names, formatTime);
         return Events.GetValueOrDefault(notification.Id) switch
         {
             { Event: ApprovalEvent.Reopened } => "Needs votes again",
@@ -79,18 +79,27 @@ public sealed record NotificationModel(IReadOnlyList<InAppNotification> Items, b
         _ => kind,
     };
 
-    private static string TextOf(DecisionSummary decision, ShownNames names)
+    private static string TextOf(Approval.Decided decided, ShownNames names, Func<DateTimeOffset, string> formatTime)
     {
+        var decision = DecisionSummary.Of(decided);
         var text = decision.Text.ToText(names);
-        return decision.Reason is { } reason ? $"{text}: {TextLimit.Cut(SafeText.Line(reason.ToText(names)), MaxReason)}" : text;
+        var reason = ReasonTimes.Format(decided, decision.Reason?.ToText(names), formatTime);
+        return reason is null ? text : $"{text}: {TextLimit.Cut(SafeText.Line(reason), MaxReason)}";
+    }
+
+    private static string TextOf(ApprovalEvent.VoteCast vote, ShownNames names)
+    {
+        var verb = vote.Verdict == Verdict.Approve ? "approved" : "rejected";
+        var text = vote.OnBehalfOf is { } delegator ? $"{verb} on behalf of {names.Text(delegator)}" : verb;
+        if (vote is not { Verdict: Verdict.Approve, Inputs: { Text: not "{}" } inputs })
+            return text;
+        return $"{text} with {TextLimit.Cut(SafeText.Line(Credentials.Mask(InputValues.Summarize(inputs))), MaxReason)}";
     }
 
     private static string? ActionOf(RecordedEvent cause, ShownNames names) => cause.Event switch
     {
         ApprovalEvent.Requested => "requested approval",
-        ApprovalEvent.VoteCast { Verdict: Verdict.Approve, Inputs: { Text: not "{}" } inputs } =>
-            $"approved with {TextLimit.Cut(SafeText.Line(Credentials.Mask(InputValues.Summarize(inputs))), MaxReason)}",
-        ApprovalEvent.VoteCast vote => vote.Verdict == Verdict.Approve ? "approved" : "rejected",
+        ApprovalEvent.VoteCast vote => TextOf(vote, names),
         ApprovalEvent.VoteRetracted => "retracted their vote",
         ApprovalEvent.Delegated replaced when replaced.IsReplacementBy(cause.Actor) =>
             $"replaced the approver {names.Text(replaced.From)} with {names.Text(replaced.To)}",

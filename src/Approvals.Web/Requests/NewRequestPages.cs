@@ -39,12 +39,13 @@ internal static class NewRequestPages
         if ((name is null && available is [var only] ? only : available.Find(policy => policy.Name == name)) is not { } chosen)
             return Page.Of<NewRequestPage>(ChoiceOf(current, context.Person(), name));
         var form = earlier is null ? RequestForm.Empty(chosen) : RequestForm.Like(chosen, earlier);
+        await ReaderTimeZone.FindAsync(context);
         var dropped = form.Values.Keys.Except(form.Fields.Select(field => field.Name), StringComparer.Ordinal).Count();
         return Page.Of<NewRequestPage>(new NewRequestModel(available, form)
         {
             Banner = dropped == 0 ? null : $"The form has no field for {dropped} of the earlier request's values. They will not be sent.",
             Restriction = available.Count == 1 ? current.RestrictionOf(context.Person()) : null,
-            EarlierReason = (earlier as Approval.Decided)?.Decision.Reason,
+            EarlierReason = ReasonTimes.Format(earlier, (earlier as Approval.Decided)?.Decision.Reason, context.Moment),
             RequestedChanges = earlier is null ? null : ChangeSummary.Of(earlier),
         });
     }

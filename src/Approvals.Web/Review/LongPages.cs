@@ -7,6 +7,7 @@ using Approvals.Domain.Conditions;
 using Approvals.Domain.Context;
 using Approvals.Domain.Json;
 using Approvals.Facts.Secrets;
+using Approvals.Facts.Summary;
 using Approvals.Web.Components;
 using Approvals.Web.Errors;
 using Approvals.Web.Guards;
@@ -88,7 +89,10 @@ internal static class LongPages
         var journal = await CheckedJournal.ReadAsync(approvals, approval, context.RequestAborted);
         var (rows, fault) = (journal.ShownRows.ToList(), journal.Fault);
         var number = Math.Clamp(Number(context.Request.Query["page"]), 1, TimelineModel.PagesOf(rows.Count));
-        var stories = rows.Skip((number - 1) * TimelineModel.PageSize).Take(TimelineModel.PageSize).Select(row => TimelineText.Of(approval, row));
+        await ReaderTimeZone.FindAsync(context);
+        var stories = rows.Skip((number - 1) * TimelineModel.PageSize).Take(TimelineModel.PageSize)
+            .Select(row => TimelineText.Of(approval, row))
+            .Select(entry => entry.IsDecision ? entry with { Quote = ReasonTimes.Format(approval, entry.Quote, context.Moment) } : entry);
         return Page.Of<TimelinePage>(new TimelineModel(approval, [.. stories]) { Count = rows.Count, Number = number, Fault = fault, Now = reader.Now });
     }
 

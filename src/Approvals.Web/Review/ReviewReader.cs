@@ -16,6 +16,7 @@ using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Facts.Sources;
 using Approvals.Web.Components;
+using Approvals.Web.Errors;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
 
@@ -87,7 +88,9 @@ internal sealed class ReviewReader(
         if (action.IsConfirmed && model.ActionOf(action) is { IsOpen: true })
             return model with { Asked = action, Typed = form?.Typed ?? model.Typed };
 
-        var why = last ?? (model.ActionOf(action)?.Refusal is { } refusal ? new ReviewModel.Outcome(refusal.Detail, IsFault: true) : null);
+        var why = last;
+        if (why is null && model.ActionOf(action)?.Refusal is { } refusal)
+            why = new ReviewModel.Outcome(await RefusalText.OfAsync(context, refusal, approval), IsFault: true);
         return model with { Last = why is null ? null : why with { NotSent = form?.TypedText } };
     }
 

@@ -57,6 +57,12 @@ public sealed record TimelineText
 
     public bool IsCreation { get; init; }
 
+    /// <summary>True if <see cref="Quote"/> is the reason of the decision.</summary>
+    public bool IsDecision { get; init; }
+
+    /// <summary>The request of another run that this entry released; null for other entries.</summary>
+    public Guid? ReleasedRun { get; init; }
+
     public static TimelineText Of(Approval approval, JournalRow row)
     {
         if (row.Payload is null)
@@ -76,6 +82,8 @@ public sealed record TimelineText
             {
                 IsStatedOnPage = IsStated(recorded.Event, approval),
                 IsCreation = recorded.Event is ApprovalEvent.Requested,
+                IsDecision = recorded.Event is ApprovalEvent.Decided,
+                ReleasedRun = recorded.Event is ApprovalEvent.RunReleased run && run.Running != approval.Id ? run.Running : null,
                 Icon = icon,
                 Kind = kind,
                 Actor = recorded.Actor,
@@ -157,7 +165,7 @@ public sealed record TimelineText
             ApprovalEvent.RunReleased own when own.Running == recorded.ApprovalId =>
                 ("up", "warn", Sentence.Plain("released this run, which had no result"), own.Reason),
             ApprovalEvent.RunReleased released =>
-                ("up", "warn", Sentence.Plain($"released the run of request {released.Running}, which had no result"), released.Reason),
+                ("up", "warn", Sentence.Plain("released another run, which had no result"), released.Reason),
             ApprovalEvent.Redeemed redeemed =>
                 ("lock", "plain", Sentence.Of($"redeemed this approval for {redeemed.Redemption.Audience}"), null),
             ApprovalEvent.Revoked revoked => ("undo", "bad", Sentence.Plain("revoked this approval"), revoked.Reason),

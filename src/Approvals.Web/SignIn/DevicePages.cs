@@ -4,6 +4,7 @@ using Approvals.Http.Addresses;
 using Approvals.Http.Authentication;
 using Approvals.Http.Authentication.Personal;
 using Approvals.Http.Binding;
+using Approvals.Web.Components;
 using Approvals.Web.Errors;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
@@ -38,7 +39,7 @@ internal static class DevicePages
         if (!flow.TryAttempt(person.Self.Text))
         {
             context.Response.Headers.RetryAfter = flow.RetryAfterSeconds.ToString(CultureInfo.InvariantCulture);
-            var error = $"You've tried too many codes. Try again in {flow.RetryAfterSeconds} seconds.";
+            var error = $"You've tried too many codes. Try again in {DisplayText.Count(flow.RetryAfterSeconds, "second", "seconds")}.";
             return Page.Of<DevicePage>(model with { Error = error }, StatusCodes.Status429TooManyRequests);
         }
 

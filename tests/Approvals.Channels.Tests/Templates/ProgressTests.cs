@@ -23,8 +23,8 @@ public sealed class ProgressTests
     }
 
     [Theory]
-    [InlineData("release", "Stage 2 of 2 (release): 0 of 1 approvals. ann@example.com approved earlier.")]
-    [InlineData(null, "Stage 2 of 2: 0 of 1 approvals. ann@example.com approved earlier.")]
+    [InlineData("release", "Stage 2 of 2 (release): 0 of 1 approval. ann@example.com approved earlier.")]
+    [InlineData(null, "Stage 2 of 2: 0 of 1 approval. ann@example.com approved earlier.")]
     public void Count_of_approvals_names_its_stage(string? name, string expected)
     {
         foreach (var part in (TemplatePart[])[TemplatePart.EmailText, TemplatePart.EmailHtml, TemplatePart.Slack])

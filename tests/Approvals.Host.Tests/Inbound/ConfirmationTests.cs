@@ -137,7 +137,9 @@ public sealed class ConfirmationTests(ConfirmationTests.Services services) : ICl
         var decided = await AskAsync(strict);
         var token = await IssueAsync(strict, decided);
         (await decided.Approve(Ann)).Expect(200);
-        (await GetAsync(strict, token, Ann)).Status.ShouldBe(409);
+        var late = await GetAsync(strict, token, Ann);
+        late.Status.ShouldBe(409);
+        late.Text.ShouldMatch(@"no longer pending\. Approved by [^,]*ann@example\.com\)?, \d+ \w{3} \d{4}, \d\d:\d\d UTC");
         (await PostAsync(strict, token, "verdict=reject&reason=no", Ann)).Status.ShouldBe(409);
 
         var staged = await AskAsync(strict, """{"title":"Deploy","stages":[{"rules":[{"from":["user:bob@example.com"],"min":1}]},{"rules":[{"from":["user:ann@example.com"],"min":1}]}]}""");

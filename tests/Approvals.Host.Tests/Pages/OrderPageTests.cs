@@ -50,7 +50,8 @@ public sealed class OrderPageTests : IAsyncLifetime
         var question = await ann.GetAsync(next + "/release");
         var page = await LocalSite.FollowAsync(ann, await ann.SubmitAsync(question, next + "/release", ("reason", "The runner died")));
 
-        page.VisibleText().ShouldContain("released the run of request");
+        page.VisibleText().ShouldMatch("released another run, which had no result.*View that run");
+        page.Text.ShouldContain($"href=\"{dead}\"");
         page.VisibleText().ShouldNotContain("Waiting for another run");
         (await ann.TextAsync(dead)).ShouldContain("Released without a result.");
     }

@@ -42,7 +42,8 @@ internal static class ProgressLine
             return null;
 
         var count = summary.Progress.Count;
-        List<string> sentences = [approvers.Contains(true) ? $"{count}: {Subject(approvers[true])} approved." : $"{count} approvals."];
+        var unit = summary.Progress.Unit;
+        List<string> sentences = [approvers.Contains(true) ? $"{count}: {Subject(approvers[true])} approved." : $"{count} {unit}."];
         if (approvers.Contains(false))
             sentences.Add($"{Subject(approvers[false])} approved earlier.");
         if (Representation(approval, message.Recipient, names) is { } representation)

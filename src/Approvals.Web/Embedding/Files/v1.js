@@ -197,6 +197,13 @@
     }
   }
 
+  // The API's details for these codes are written for programs. The refreshed card shows who decided, and when.
+  const refusals = {
+    "already-decided": "Your vote wasn't recorded, because the request is no longer pending.",
+    "version-mismatch": "Your vote wasn't recorded, because the request has changed. Check the request, and try again.",
+    "invalid-request": "Your vote wasn't recorded.",
+  };
+
   customElements.define("approval-card", class extends ApprovalElement {
     static observedAttributes = ["request-id", "open"];
 
@@ -334,7 +341,7 @@
           this.tell(verdict, { requestId: id, status: result.status, approval: result });
         } else {
           await this.refresh();
-          this.say([result.detail, ...Object.values(result.errors ?? {}).flat()].join(" "));
+          this.say([refusals[result.code] ?? result.detail, ...Object.values(result.errors ?? {}).flat()].join(" "));
         }
       } catch {
         this.say("Can't connect to the approval server. Your text is still here. Please try again.");
