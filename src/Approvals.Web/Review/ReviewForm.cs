@@ -20,7 +20,7 @@ namespace Approvals.Web.Review;
 /// <summary>Reads a posted form as a command. The request bodies of the API validate the fields, so that pages and API have the same rules.</summary>
 public sealed class ReviewForm(IFormCollection form)
 {
-    private static readonly string[] Kept = ["comment", "reason", "from", "to", "text", "outcome", "uses"];
+    private static readonly string[] Kept = ["comment", "reason", "from", "to", "text", "outcome", "uses", "forMs"];
 
     public bool IsConfirmed => form["confirmed"] == "yes";
 
@@ -89,9 +89,15 @@ public sealed class ReviewForm(IFormCollection form)
         return VoteForm.Read(approval.Request, inputs, form[InputField.Fixed], input => form[InputField.NameOf(input, inputs)]);
     }
 
-    /// <summary>How many requests the person allows, for as long as the policy offers.</summary>
-    private AllowanceBody Allowance(Approval approval) =>
-        new(int.TryParse(form["uses"], NumberStyles.None, CultureInfo.InvariantCulture, out var uses) ? uses : null, approval.Request.Allowance?.ForMs);
+    /// <summary>How many requests the person allows, and for how long. The duration defaults to the policy's limit.</summary>
+    private AllowanceBody Allowance(Approval approval)
+    {
+        var duration = form.ContainsKey("forMs") ? Number("forMs") : approval.Request.Allowance?.ForMs;
+        return new AllowanceBody(Number("uses"), duration);
+    }
+
+    private int? Number(string field) =>
+        int.TryParse(form[field], NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null;
 
     /// <summary>Only a comment needs a key, because repeating any other action changes nothing while its effect holds.</summary>
     private IdempotencyKey? KeyOf(ApprovalCommand command) =>

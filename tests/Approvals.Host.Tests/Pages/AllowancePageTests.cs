@@ -53,6 +53,34 @@ public sealed class AllowancePageTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
+    public async Task Approver_shortens_the_duration_and_cannot_extend_it()
+    {
+        using var root = await site.SignedInAsync("root-short@company.com", "operator");
+        using var agent = await site.SignedInAsync("agent-short@company.com", "requester");
+        using var ann = await site.SignedInAsync("ann-short@company.com", "approver");
+        (await root.CallAsync(HttpMethod.Put, "/api/policies/allow-short", new
+        {
+            requesters = new[] { "user:agent-short@company.com" },
+            approvers = new[] { "user:ann-short@company.com" },
+            allowance = new { sameAs = new[] { "/tool" }, uses = 10, forMs = 28_800_000 },
+        })).Status.ShouldBe(201);
+        var id = await AskAsync(agent, "one");
+        var path = $"/approvals/{id}/allow";
+        var question = await ann.GetAsync(path);
+        question.VisibleText().ShouldMatch(@"1 h ?2 h ?4 h ?8 h ?\?");
+        question.Text.ShouldContain("selected>8 h<");
+
+        var tooLong = await ann.SubmitAsync(question, path, ("forMs", "43200000"));
+        tooLong.Status.ShouldBe(400);
+        tooLong.VisibleText().ShouldContain("The policy allows up to 10 more like this for 8 h.");
+        tooLong.VisibleText().ShouldNotContain("See errors");
+
+        (await ann.SubmitAsync(question, path, ("forMs", "3600000"))).Status.ShouldBe(303);
+        var granted = (await agent.GetAsync($"/api/approvals/{id}")).Json.GetProperty("allowance");
+        granted.GetProperty("forMs").GetInt64().ShouldBe(3_600_000);
+    }
+
+    [Fact]
     public async Task Grant_on_the_page_approves_a_waiting_request()
     {
         using var root = await site.SignedInAsync("root-waiting@company.com", "operator");
