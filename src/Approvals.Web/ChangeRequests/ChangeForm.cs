@@ -4,6 +4,8 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Api.Voting;
+using Approvals.Domain.Context;
+using Approvals.Domain.Inputs;
 using Approvals.Domain.Json;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Voting;
@@ -26,14 +28,15 @@ public sealed record ChangeForm(string Feedback, IReadOnlyList<ValueField> Field
     /// <summary>The revision that the approver saw; null until the form has been sent.</summary>
     public int? Revision { get; private init; }
 
-    public static ChangeForm Of(ApprovalRequest request, CancellationToken cancellationToken)
+    /// <param name="inputs">The fields of the form of the request's policy.</param>
+    public static ChangeForm Of(ApprovalRequest request, IReadOnlyList<InputDefinition> inputs, CancellationToken cancellationToken)
     {
         var values = EditableValues.Of(request, cancellationToken);
         List<ValueField> fields = [];
         var bytesLeft = MaxBytes;
         foreach (var (index, value) in values.Index().TakeWhile(_ => fields.Count < MaxFields))
         {
-            var field = new ValueField(FormattableString.Invariant($"value-{index}"), value);
+            var field = new ValueField(FormattableString.Invariant($"value-{index}"), value) { Input = InputOf(value, inputs) };
             var bytes = Encoding.UTF8.GetByteCount(field.Original);
             if (bytes > Math.Min(bytesLeft, RequestedChanges.MaxSize) || !field.FitsControl)
                 continue;
@@ -64,5 +67,18 @@ public sealed record ChangeForm(string Feedback, IReadOnlyList<ValueField> Field
 
         var suggestion = values.Count == 0 ? null : new RawJson(values.ToJsonString(Unescaped));
         return new RejectBody(Feedback, Comment: null, Inputs: null, Revision) { ChangesRequested = true, Suggestion = suggestion };
+    }
+
+    /// <summary>A suggestion keeps the JSON type of its value, so a value of another type than its field could never become valid.</summary>
+    private static InputDefinition? InputOf(EditableValue value, IReadOnlyList<InputDefinition> inputs)
+    {
+        var input = inputs.FirstOrDefault(input => ContextPlace.Root.Member(input.Name).Pointer == value.Pointer);
+        var fits = input?.Type switch
+        {
+            InputType.Number or InputType.Money => value.Value.ValueKind == JsonValueKind.Number,
+            InputType.Boolean => value.Value.ValueKind is JsonValueKind.True or JsonValueKind.False,
+            _ => value.Value.ValueKind == JsonValueKind.String,
+        };
+        return fits ? input : null;
     }
 }

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Common.Text;
 using Approvals.Domain.Inputs;
+using Approvals.Domain.Json;
 using Approvals.Facts.Suggestions;
 using Approvals.Web.Components;
 
@@ -14,6 +15,9 @@ public sealed record ValueField(string Name, EditableValue Current)
     /// <summary>The request's value, as a control shows it.</summary>
     public string Original { get; } =
         Current.Value.ValueKind == JsonValueKind.String ? WithLineFeeds(Current.Value.GetString()!) : Current.Value.GetRawText();
+
+    /// <summary>The value's field in the policy's form, whose rules a suggestion must meet. Null if it has none.</summary>
+    public InputDefinition? Input { get; init; }
 
     /// <summary>The content of the control.</summary>
     public string Text { get => field ?? Original; private init; }
@@ -40,8 +44,10 @@ public sealed record ValueField(string Name, EditableValue Current)
     {
         get
         {
-            if (!IsTouched || Parse() is not null)
+            if (!IsTouched)
                 return null;
+            if (Parse() is { } value)
+                return ErrorIn(value);
             if (IsBoolean)
                 return "Choose Yes or No.";
             return Readings.Count > 1 ? NumberQuestion.Error : "Enter a number, such as 1249.50.";
@@ -64,6 +70,14 @@ public sealed record ValueField(string Name, EditableValue Current)
 
     /// <summary>Browsers send every line break as CR LF, whatever the value had.</summary>
     private static string WithLineFeeds(string text) => text.Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n');
+
+    private string? ErrorIn(JsonNode value)
+    {
+        if (Input is null)
+            return null;
+        var values = new RawJson(new JsonObject { [Input.Name] = value }.ToJsonString());
+        return InputValidator.Validate([Input], values, complete: true).Values.FirstOrDefault()?[0];
+    }
 
     private JsonNode? Parse()
     {

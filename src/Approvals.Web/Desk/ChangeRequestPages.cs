@@ -1,6 +1,8 @@
 using Approvals.Application.Commands;
+using Approvals.Application.NamedPolicies;
 using Approvals.Application.Protection;
 using Approvals.Domain;
+using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Requests;
 using Approvals.Http.Addresses;
 using Approvals.Http.Binding;
@@ -30,8 +32,8 @@ internal static class ChangeRequestPages
             return Page.Of<ErrorPage>(ErrorModel.NoApproval, StatusCodes.Status404NotFound);
         var action = ActionOf(approval, context, reader);
         if (action.IsOpen)
-            return Page.Of<ChangeRequestPage>(new ChangeRequestModel(approval, ChangeForm.Of(approval.Request, context.RequestAborted)));
-        var why = action.Refusal is { } refusal ? new ReviewModel.Outcome(refusal.Detail, IsFault: true) : null;
+            return Page.Of<ChangeRequestPage>(new ChangeRequestModel(approval, await FormOfAsync(context, approval)));
+        var why = await WhyNotAsync(context, action, approval) is { } text ? new ReviewModel.Outcome(text, IsFault: true) : null;
         return await desk.ShowAsync(context, reader.ReadAsync(context, approval, why));
     }
 
@@ -40,13 +42,14 @@ internal static class ChangeRequestPages
         var fields = await BodyReader.ReadFormAsync(context);
         if (await reader.FindAsync(context) is not { } approval)
             return Page.Of<ErrorPage>(ErrorModel.NoApproval, StatusCodes.Status404NotFound);
-        var form = ChangeForm.Of(approval.Request, context.RequestAborted).Read(fields);
+        var form = (await FormOfAsync(context, approval)).Read(fields);
         var model = new ChangeRequestModel(approval, form);
         // The button in the decision bar only opens the form.
         if (!new ReviewForm(fields).IsConfirmed)
         {
             var action = ActionOf(approval, context, reader);
-            return Page.Of<ChangeRequestPage>(model with { CanSend = action.IsOpen, Fault = action.Refusal?.Detail });
+            var fault = await WhyNotAsync(context, action, approval);
+            return Page.Of<ChangeRequestPage>(model with { CanSend = action.IsOpen, Fault = fault });
         }
 
         var body = form.ToBody();
@@ -63,6 +66,21 @@ internal static class ChangeRequestPages
         return new SeeOther(model.RequestAddress + QueryString.Create("done", "reject").Add(back));
     }
 
+    private static async Task<ChangeForm> FormOfAsync(HttpContext context, Approval approval)
+    {
+        NamedPolicy? policy = null;
+        if (approval.Request.Policy is { } used)
+        {
+            var policies = context.RequestServices.GetRequiredService<NamedPolicyService>();
+            policy = await policies.FindVersionAsync(used.Name, used.Version, context.RequestAborted);
+        }
+
+        return ChangeForm.Of(approval.Request, policy?.FormFields() ?? [], context.RequestAborted);
+    }
+
+    private static async Task<string?> WhyNotAsync(HttpContext context, AvailableAction action, Approval approval) =>
+        action.Refusal is { } refusal ? await RefusalText.OfAsync(context, refusal, approval) : null;
+
     private static AvailableAction ActionOf(Approval approval, HttpContext context, ReviewReader reader) =>
         AvailableActions.Of(approval, context.Person(), reader.Now).RequestChanges;
 
@@ -73,7 +91,8 @@ internal static class ChangeRequestPages
         if (refusal.Errors is { } errors)
             return Invalid(model, errors);
         var current = await reader.FindAsync(context) ?? model.Approval;
-        var refused = model with { Approval = current, CanSend = ActionOf(current, context, reader).IsOpen, Fault = refusal.Detail };
+        var fault = await RefusalText.OfAsync(context, refusal, current);
+        var refused = model with { Approval = current, CanSend = ActionOf(current, context, reader).IsOpen, Fault = fault };
         return Page.Of<ChangeRequestPage>(refused, Problems.Of(refusal, current).Status);
     }
 

@@ -82,6 +82,12 @@ public sealed record RequestForm(NamedPolicy Policy, string Title, string Descri
         return errors;
     }
 
+    /// <summary>True if the form has a field for the value at this JSON Pointer, and that field's content is valid.</summary>
+    public bool HasValidValueAt(string path) =>
+        Fields.FirstOrDefault(field => ContextPlace.Root.Member(field.Name).Pointer == path) is { } input
+        && Values.ContainsKey(input.Name)
+        && !Validate().ContainsKey("inputs." + input.Name);
+
     /// <summary>The name of the control that asks what an ambiguous number means.</summary>
     public string MeaningNameOf(InputDefinition field) => "meaning." + InputField.NameOf(field, Fields);
 

@@ -267,6 +267,46 @@ public sealed class ChangeRequestPageTests(SharedBrowserTestHost shared) : IAsyn
         });
     }
 
+    [Theory]
+    [InlineData("value-0", "lost", "Must be one of: broken, stolen.")]
+    [InlineData("value-1", "12", "Must match the pattern")]
+    [InlineData("value-1", "", "This input is required.")]
+    public async Task Form_field_has_its_own_control_and_validation(string field, string typed, string error)
+    {
+        var id = await ClaimDeviceAsync();
+        (await ann.GetAsync(AddressOf(id))).Text.ShouldMatch("(?s)<select name=\"value-0\".*selected>broken<.*>stolen<");
+
+        var refused = await RequestChangesAsync(id, (field, typed));
+
+        refused.Status.ShouldBe(422);
+        refused.VisibleText().ShouldContain(error);
+        (await RequestChangesAsync(id, ("value-0", "stolen"))).Status.ShouldBe(303);
+        (await rita.TextAsync("/approvals/new?from=" + id)).ShouldContain("The form has the suggested values");
+    }
+
+    [Fact]
+    public async Task Request_again_says_when_the_form_does_not_accept_a_suggested_value()
+    {
+        var id = await ClaimDeviceAsync();
+        var body = new { reason = Feedback, changesRequested = true, suggestion = new JsonObject { ["/cause"] = "lost" } };
+        (await ann.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/reject", body)).Status.ShouldBe(200);
+
+        (await rita.TextAsync("/approvals/new?from=" + id)).ShouldContain("The form doesn't accept every suggested value");
+    }
+
+    private async Task<string> ClaimDeviceAsync()
+    {
+        using var root = await shared.Site.SignedInAsync($"root-{suffix}@company.com", "operator");
+        object[] form =
+        [
+            new { name = "cause", type = "choice", choices = new[] { "broken", "stolen" } },
+            new { name = "serial", pattern = "^SN", required = true },
+        ];
+        var policy = new { requesters = new[] { $"user:rita-{suffix}@company.com" }, approvers = new[] { Ann }, form };
+        (await root.CallAsync(HttpMethod.Put, "/api/policies/device-" + suffix, policy)).Status.ShouldBe(201);
+        return await CreateAsync(new { title = "New phone", context = new { cause = "broken", serial = "SN1" } });
+    }
+
     private static string AddressOf(string id) => $"/approvals/{id}/request-changes";
 
     private async Task<BrowserResponse> RequestChangesAsync(string id, params (string Name, string Value)[] typed) =>
