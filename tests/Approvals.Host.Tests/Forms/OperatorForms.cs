@@ -47,10 +47,11 @@ internal static class OperatorForms
             Undo = async () => await site.DeleteAsync($"{list}/{(await site.FindAsync(list, label.Name, label.Value)).Single()}"),
         };
 
-    private static FormUse Schedule(FormSite site) => Create(site, "/freezes/new", "/freezes", "/api/freeze-schedules", ("reason", "Weekly")) with
+    private static FormUse Schedule(FormSite site)
     {
-        Typed = [("reason", "Weekly"), ("repeat", "weekly"), ("timeZone", "UTC")],
-    };
+        var use = Create(site, "/freezes/new", "/freezes", "/api/freeze-schedules", ("reason", "Weekly"));
+        return use with { Typed = [.. use.Typed, ("repeat", "weekly"), ("timeZone", "UTC")], Confirmation = [] };
+    }
 
     private static async Task<FormUse> EndAsync(FormSite site, string list, string route, object body)
     {
