@@ -28,9 +28,9 @@ internal static class RequestForms
     };
 
     /// <summary>No single vote decides this request.</summary>
-    private static Task<string> AskAsync(FormSite site) => site.AskAsync(new
+    private static Task<string> AskAsync(FormSite site, string title = "Deploy") => site.AskAsync(new
     {
-        title = "Deploy",
+        title,
         approvers = (string[])[Root, Bob, "user:cy@example.com"],
         requireMinApprovers = 2,
         requireMinRejections = 2,
@@ -127,7 +127,8 @@ internal static class RequestForms
 
     private static async Task<FormUse> VoteInBulkAsync(FormSite site)
     {
-        var request = await AskAsync(site);
+        // A request like one that was rejected has a warning, and cannot be approved in bulk.
+        var request = await AskAsync(site, "Restart");
         return new FormUse("/", "/approvals/batch", () => CountAsync(site, request, "votes"))
         {
             Typed = [("ids", request.Split('/')[^1] + ":1"), ("verdict", "approve")],
