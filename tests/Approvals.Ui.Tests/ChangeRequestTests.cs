@@ -47,6 +47,8 @@ public sealed class ChangeRequestTests : IAsyncLifetime
         await rita.Page.GetByLabel("Amount").FillAsync("500");
         await rita.Page.GetByLabel("Receipt").FillAsync("https://example.com/receipt.pdf");
         var first = await SubmitAsync(rita);
+        // An open request page would mark the decision's notification as read.
+        await rita.OpenAsync("/requests");
 
         await ann.OpenAsync("/approvals/" + first);
         await ann.Comment.FillAsync("The hotel is not covered.");

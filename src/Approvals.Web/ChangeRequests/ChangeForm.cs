@@ -69,7 +69,7 @@ public sealed record ChangeForm(string Feedback, IReadOnlyList<ValueField> Field
         return new RejectBody(Feedback, Comment: null, Inputs: null, Revision) { ChangesRequested = true, Suggestion = suggestion };
     }
 
-    /// <summary>A suggestion keeps the JSON type of its value, so a value of another type than its field could never become valid.</summary>
+    /// <summary>A suggestion keeps the JSON type of its value, so it could never satisfy a field of another type.</summary>
     private static InputDefinition? InputOf(EditableValue value, IReadOnlyList<InputDefinition> inputs)
     {
         var input = inputs.FirstOrDefault(input => ContextPlace.Root.Member(input.Name).Pointer == value.Pointer);
