@@ -77,7 +77,10 @@ REWORDED_OUTPUT = {
     "The commit has the same files as aba5a5e, which went live on …. "
     "The checkout has … uncommitted files.",
     "API keys that this person created keep working.": "Of their API keys, …",
-    "Checkout outage\nTo lift": "Checkout outage\nWarning: The freeze lasts …\nTo lift",
+    "permanently erases the content of 1 requests.":
+        "permanently erases the content of 1 request.",
+    "Checkout outage\nTo lift":
+        "Checkout outage\nWarning: The freeze lasts …\nTo lift",
     "waits for this freeze.": "waits only for this freeze.",
 }
 

@@ -5,6 +5,7 @@ using Approvals.Cli.Output;
 using Approvals.Cli.Service;
 using Approvals.Client;
 using Approvals.Client.Transport;
+using Approvals.Common.Text;
 using Spectre.Console;
 
 namespace Approvals.Cli.Commands;
@@ -34,8 +35,8 @@ internal static class PersonCommands
         foreach (var id in erasure.Pending)
             table.AddRow(Format.Id(id));
         session.Print(parsed, table, () => JsonSerializer.Serialize(erasure, AnswerJson.Default.PersonErasure));
-        var count = erasure.Erased + erasure.Pseudonymized;
-        session.Terminal.Tell(isCounted ? $"The person was removed from {count} requests." : "The erasure was applied.");
+        var count = Quantity.Of(erasure.Erased + erasure.Pseudonymized, "request");
+        session.Terminal.Tell(isCounted ? $"The person was removed from {count}." : "The erasure was applied.");
         if (erasure.Remaining?.Count(record => record.Kind == "request") is > 0 and var kept)
             session.Terminal.Tell($"Requests that keep their content, and the name only in their hashed audit log: {kept}.");
         if (erasure.Held is { Count: > 0 } held)
@@ -175,8 +176,10 @@ internal static class PersonCommands
         try
         {
             var effect = await EraseAsync(api, person, new ReasonBody(""), isDryRun: true, cancellationToken);
-            return $"This deactivates '{person}', and permanently erases the content of {effect.Erased} requests. "
-                + $"{effect.Pseudonymized} other requests keep their content and show a pseudonym."
+            return $"This deactivates '{person}', and permanently erases the content of {Quantity.Of(effect.Erased, "request")}. "
+                + (effect.Pseudonymized == 1
+                    ? "1 other request keeps its content and shows a pseudonym."
+                    : $"{effect.Pseudonymized} other requests keep their content and show a pseudonym.")
                 + (effect.Held is { Count: > 0 } held ? $" {held.Count} more are erased when their legal hold ends." : "")
                 + (effect.Pending.Count > 0 ? $" {effect.Pending.Count} are pending, and are left unchanged." : "");
         }

@@ -18,7 +18,7 @@ internal static class FormResult
 
     private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(1);
 
-    /// <summary>Declares that a page compares the reported result with the current state each time, and so can keep the parameter.</summary>
+    /// <summary>Declares that a page compares the result with the current state, and so can keep the parameter.</summary>
     public static RouteHandlerBuilder WithCheckedResult(this RouteHandlerBuilder page) => page.WithMetadata(new CheckedResult());
 
     public static async ValueTask<object?> ShowOnceAsync(EndpointFilterInvocationContext invocation, EndpointFilterDelegate next)

@@ -10,7 +10,8 @@ internal static class PageGroups
     {
         var pages = app.MapGroup("").ExcludeFromDescription();
         pages.AddEndpointFilter(PageHeaders.AddAsync).AddEndpointFilter(PageFaults.CatchAsync).AddEndpointFilter(PageGuard.RequireSignInAsync)
-            .AddEndpointFilter(FormResult.ShowOnceAsync).AddEndpointFilter(PagePosition.ReadAsync).AddEndpointFilter(ReaderTimeZone.ReadAsync);
+            .AddEndpointFilter(FormResult.ShowOnceAsync).AddEndpointFilter(PagePosition.ReadAsync)
+            .AddEndpointFilter(ReaderTimeZone.ReadAsync);
         return pages;
     }
 

@@ -15,7 +15,6 @@ using Approvals.Web.Accounts;
 using Approvals.Web.Errors;
 using Approvals.Web.Guards;
 using Approvals.Web.Rendering;
-using Approvals.Web.Requests;
 
 namespace Approvals.Web.Setup;
 

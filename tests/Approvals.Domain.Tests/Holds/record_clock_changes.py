@@ -1,8 +1,9 @@
-"""Prints the clock changes of every time zone in one year, according to Python's zoneinfo.
+"""Prints one year's clock changes in every time zone, according to zoneinfo.
 
     python3 record_clock_changes.py 2025 > clock-changes.txt
 
-Use a time zone database that is newer than that year. PYTHONTZPATH selects its folder.
+Use a time zone database that is newer than that year. PYTHONTZPATH selects
+its folder.
 """
 
 import sys
@@ -37,14 +38,16 @@ def main(year: int) -> None:
     names = {line.split()[1] for line in source if line.startswith("Z ")}
     names |= {line.split()[2] for line in source if line.startswith("L ")}
     print(source[0])
-    print("# name, offset on 1 January in minutes, other offset, changes between the two")
+    print("# name, offset on 1 January in minutes, other offset,",
+          "changes between the two")
     for name in sorted(names - {"Factory"}):
         zone = zoneinfo.ZoneInfo(name)
         changes = changes_in(zone, year)
         first = offset_at(zone, datetime(year, 1, 1, tzinfo=UTC))
         others = {offset_at(zone, change) for change in changes} - {first}
         [other] = others or {first}
-        print(name, first, other, *(f"{change:%Y-%m-%dT%H:%MZ}" for change in changes))
+        times = [f"{change:%Y-%m-%dT%H:%MZ}" for change in changes]
+        print(name, first, other, *times)
 
 
 if __name__ == "__main__":

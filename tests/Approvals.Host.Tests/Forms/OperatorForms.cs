@@ -102,7 +102,10 @@ internal static class OperatorForms
     private static async Task<FormUse> DeleteGroupAsync(FormSite site)
     {
         await site.PutAsync("/api/groups/deleted");
-        return new FormUse("/groups/members?group=deleted", "/groups/delete", CountAsync) { Undo = () => site.PutAsync("/api/groups/deleted") };
+        return new FormUse("/groups/members?group=deleted", "/groups/delete", CountAsync)
+        {
+            Undo = () => site.PutAsync("/api/groups/deleted"),
+        };
 
         async Task<int> CountAsync() => 1 - await site.CountRowsAsync("local_groups WHERE name = 'group:deleted'");
     }
@@ -184,7 +187,11 @@ internal static class OperatorForms
     {
         const string Path = "/policies/deleted/delete";
         await UndoAsync();
-        return new FormUse(Path, Path, async () => 1 - await CountPoliciesAsync(site, "deleted")) { Undo = UndoAsync, MayBeOutdated = true };
+        return new FormUse(Path, Path, async () => 1 - await CountPoliciesAsync(site, "deleted"))
+        {
+            Undo = UndoAsync,
+            MayBeOutdated = true,
+        };
 
         Task UndoAsync() => site.PutAsync("/api/policies/deleted", Policy);
     }

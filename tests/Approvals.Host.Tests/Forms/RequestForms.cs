@@ -141,7 +141,8 @@ internal static class RequestForms
     {
         const string Agent = "agent@example.com";
         var allowance = new { sameAs = (string[])["/file"], uses = 5, forMs = 3_600_000 };
-        await site.PutAsync("/api/policies/agent", new { approvers = (string[])[Root], requesters = (string[])["user:" + Agent], allowance });
+        string[] requesters = ["user:" + Agent];
+        await site.PutAsync("/api/policies/agent", new { approvers = (string[])[Root], requesters, allowance });
         return await site.AskAsync(new { policy = "agent", title = "Write", context = new { file } }, Agent);
     }
 

@@ -25,7 +25,7 @@ public sealed partial class ApproveConformanceTests(ApprovePlaces places) : ICla
         ["Approvals.Web/Review/DecisionBar.razor"] = RequestPage,
         ["Approvals.Web/Review/ActionQuestion.razor"] = RequestPage,
         ["Approvals.Web/Review/ActionText.cs"] = RequestPage,
-        ["Approvals.Web/Allowances/AllowQuestion.razor"] = RequestPage,
+        ["Approvals.Web/Review/AllowQuestion.razor"] = RequestPage,
         ["Approvals.Api/Voting/VotingEndpoints.cs"] = "the API, which is not affected",
         ["Approvals.Api/OpenApi/Examples.cs"] = "an example of the API",
         ["Approvals.Api/OpenApi/ResponseExamples.cs"] = "an example of the API",

@@ -1,9 +1,8 @@
 using Approvals.Application.Creation;
 using Approvals.Application.Gateway;
 using Approvals.Domain;
-using Approvals.Web.Guards;
 
-namespace Approvals.Web.Requests;
+namespace Approvals.Web.Guards;
 
 /// <summary>Creates a request from a form.</summary>
 internal static class RequestSubmission
