@@ -135,11 +135,6 @@ public static class UiSetup
         return app;
     }
 
-    private static IResult Serve(HttpContext context, string name, AssetStore store)
-    {
-        if (store.Find("/assets/" + name) is not { } asset)
-            return Results.NotFound();
-        context.Response.Headers.CacheControl = "public, max-age=31536000, immutable";
-        return Results.Bytes(asset.Content, asset.MediaType);
-    }
+    private static IResult Serve(HttpContext context, string name, AssetStore store) =>
+        store.Find("/assets/" + name)?.ToResponse(context) ?? Results.NotFound();
 }

@@ -93,5 +93,3 @@ public sealed class AssetStore
 
     private static bool IsStyle(string name) => name.EndsWith(".css", StringComparison.Ordinal);
 }
-
-internal sealed record Asset(byte[] Content, string MediaType);
