@@ -29,23 +29,51 @@ public sealed class FormResultTests(SqliteTestSite site) : IClassFixture<SqliteT
     }
 
     [Fact]
-    public async Task Freeze_that_was_lifted_in_another_tab_starts_again_after_Back()
+    public async Task Back_shows_that_a_freeze_was_lifted_and_its_form_starts_a_new_one()
     {
-        await using var olga = await Person.SignInAsync(site, "olga@example.com", roles: "operator", path: "/freezes/new");
+        await using var browser = await site.StartKeepingBrowserAsync();
+        await using var olga = await Person.SignInAsync(
+            site, "olga@example.com", roles: "operator", browser: browser, path: "/freezes/new");
         var page = olga.Page;
         await page.GetByLabel("Reason").FillAsync("Checkout outage");
         await olga.GoAsync(olga.Button("Start freeze"));
+        var list = page.Url;
+        await olga.GoAsync(page.GetByRole(AriaRole.Link, new() { Name = "History" }));
         var other = await page.Context.NewPageAsync();
-        await other.GotoAsync(page.Url);
+        await other.GotoAsync(list);
         await other.GetByRole(AriaRole.Link, new() { Name = "Lift…" }).ClickAsync();
         await other.GetByRole(AriaRole.Button, new() { Name = "Lift freeze" }).ClickAsync();
-        await Expect(other).ToHaveURLAsync(page.Url);
-        await Expect(other.Locator("tbody tr")).ToHaveCountAsync(0);
+        await Expect(other).ToHaveURLAsync(list);
+        await page.BringToFrontAsync();
 
-        await page.GoBackAsync();
-        await Expect(page.GetByLabel("Reason")).ToHaveValueAsync("Checkout outage");
-        await olga.GoAsync(olga.Button("Start freeze"));
+        await page.EvaluateAsync("history.back()");
+        await page.WaitForFunctionAsync("location.pathname === '/freezes' && !document.querySelector('tbody tr, #freeze-banner')");
+        await page.EvaluateAsync("history.back()");
+        await page.WaitForFunctionAsync("document.querySelector('[name=reason]')?.value === 'Checkout outage'");
+        await page.EvaluateAsync("document.querySelector('form.form').requestSubmit()");
 
-        await Expect(page.Locator("tbody tr")).ToHaveCountAsync(1);
+        await page.WaitForFunctionAsync("location.pathname === '/freezes' && document.querySelectorAll('tbody tr').length === 1");
+        await other.ReloadAsync();
+        await other.GetByRole(AriaRole.Link, new() { Name = "Lift…" }).ClickAsync();
+        await other.GetByRole(AriaRole.Button, new() { Name = "Lift freeze" }).ClickAsync();
+        await Expect(other).ToHaveURLAsync(list);
+    }
+
+    [Fact]
+    public async Task Result_of_a_vote_disappears_when_the_vote_is_retracted_in_another_tab()
+    {
+        string[] approvers = ["user:vera@example.com", "user:bob@example.com"];
+        var id = await site.AskAsync(new { title = "Refund", approvers, requireMinApprovers = 2 });
+        await using var vera = await Person.SignInAsync(site, "vera@example.com", path: $"/approvals/{id}");
+        await vera.Page.Locator("[data-ask=approve]").ClickAsync();
+        await vera.Page.Locator("[data-step=approve] [data-confirm]").ClickAsync();
+        await Expect(vera.Page.Locator("[data-result]")).ToBeVisibleAsync();
+
+        var other = await vera.Page.Context.NewPageAsync();
+        await other.GotoAsync($"{site.First.Url}/approvals/{id}?done=approve");
+        await other.Locator("[data-undo]").ClickAsync();
+
+        await Expect(vera.Page.Locator("[data-result]")).ToHaveCountAsync(0);
+        await other.CloseAsync();
     }
 }

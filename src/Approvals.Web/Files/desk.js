@@ -338,15 +338,18 @@ function tally() {
   place.textContent = `${decided.size} of ${decided.size + remaining(decided) + Number(later ?? 0)}${later ? "" : "+"} done`;
 }
 
-/** Reads the result of the last vote again when its request has changed, because a vote counts for good once the request is decided. */
+/** Reads the result of the last vote again when its request has changed. The vote may have become final, or have been undone. */
 export async function renewResult({ moved, everything }) {
-  const result = after()?.querySelector("[data-result]");
+  const result = after()?.querySelector("[data-result][data-action]");
   const id = result?.dataset.result;
-  if (!result?.querySelector("form") || !(everything || moved.get(id)?.version > Number(result.dataset.version))) return;
-  const { main: page } = await fetchNow(at("/approvals/" + id));
-  // The change may be that the person is just taking the vote back. Then the answer to that says how it goes on.
-  const isTakenBack = result.querySelector("[aria-busy=true]");
-  if (result.isConnected && !isTakenBack && !page.querySelector(`form[action$="/retract"]`)) result.querySelector("form")?.remove();
+  if (!result || !(everything || moved.get(id)?.version > Number(result.dataset.version))) return;
+  const { main: page } = await fetchNow(at(`/approvals/${id}?done=${result.dataset.action}`));
+  // If the person is retracting the vote on this page, the response to that form updates the result.
+  if (!result.isConnected || result.querySelector("[aria-busy=true]")) return;
+  if (!page.querySelector("[data-result]")) {
+    after().replaceChildren();
+    decided.delete(id);
+  } else if (!page.querySelector(`form[action$="/retract"]`)) result.querySelector("form")?.remove();
 }
 
 export function undo() {

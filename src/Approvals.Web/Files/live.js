@@ -22,10 +22,14 @@ export function start() {
   showUnread();
   showAnnouncements();
   // After "back", or after the browser discarded the tab, the page may be an old copy, so everything is read again.
-  if (performance.getEntriesByType("navigation")[0]?.type === "back_forward" || document.wasDiscarded) catchUp();
+  if (performance.getEntriesByType("navigation")[0]?.type === "back_forward" || document.wasDiscarded) {
+    catchUp();
+    renewRestored();
+  }
   // Browsers do not keep a page with an open socket in their back/forward cache.
   addEventListener("pagehide", drop);
   addEventListener("pageshow", (event) => event.persisted && comeBack());
+  addEventListener("pageshow", (event) => event.persisted && renewRestored());
   addEventListener("online", comeBack);
   addEventListener("offline", () => mark(true, 0));
   document.addEventListener("visibilitychange", () => {
@@ -250,6 +254,19 @@ async function renewWhole({ moved, everything, told }) {
   renewed = Date.now();
   const { main } = await fetchNow(location.href);
   if (page.isConnected) morphChildren(document.getElementById("main"), main);
+}
+
+/** Reads a page again after Back, unless it updates itself or is the response to a form. This also updates the freeze banner. */
+async function renewRestored() {
+  const shown = document.getElementById("main");
+  if (!shown.matches("[data-get]") || shown.querySelector("[data-renews], [data-list], [data-slot]")) return;
+  try {
+    const { main } = await fetchNow(location.href);
+    // A page that is a form keeps the version on which its values are based, so that the server can detect a conflict.
+    if (!shown.querySelector("form.form")) morphChildren(shown, main);
+  } catch {
+    announce("This page may be out of date. Reload it.");
+  }
 }
 
 let counted = 0;

@@ -65,6 +65,7 @@ public sealed record ActionText(string Key, string Button, string After)
         var requestedChanges = key == "reject" && ChangeSummary.Of(approval)?.Vote == approval.OwnVoteOf(self);
         return new ReviewModel.Outcome(requestedChanges ? ChangeSummary.Title : action.After, IsFault: false)
         {
+            Action = action.Key,
             IsVote = action.IsVote,
             IsNegative = action.IsNegative,
             IsStatedOnPage = approval is Approval.Decided && (action.IsVote || action.IsNegative),

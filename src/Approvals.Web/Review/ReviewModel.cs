@@ -149,6 +149,9 @@ public sealed record ReviewModel
 
         public IReadOnlyDictionary<string, string[]> Errors { get; init; } = new Dictionary<string, string[]>(StringComparer.Ordinal);
 
+        /// <summary>The <see cref="ActionText.Key"/> of a successful action; null for a fault.</summary>
+        public string? Action { get; init; }
+
         /// <summary>True for the result of a vote, which the title of the request completes.</summary>
         public bool IsVote { get; init; }
 
