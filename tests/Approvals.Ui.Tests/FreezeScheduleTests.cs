@@ -35,6 +35,10 @@ public sealed class FreezeScheduleTests(SqliteTestSite site) : IClassFixture<Sql
         var schedule = new Uri(page.Url).AbsolutePath;
         faults.AddRange(await page.FaultsInEveryLayoutAsync("schedule"));
 
+        await olga.GoAsync(page.GetByRole(AriaRole.Link, new() { Name = "create a new one from it" }));
+        await Expect(page.GetByLabel("Time zone")).ToHaveValueAsync("Europe/Berlin");
+        await Expect(page.GetByLabel("production-deploy")).ToBeCheckedAsync();
+
         await olga.OpenAsync(schedule + "/remove");
         await Expect(page.GetByText("This lifts the current freeze and all planned ones.")).ToBeVisibleAsync();
         faults.AddRange(await page.FaultsInEveryLayoutAsync("schedule-removal"));

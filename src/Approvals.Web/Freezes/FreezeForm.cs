@@ -23,6 +23,23 @@ public sealed record FreezeForm(string Reason, string Scope, IReadOnlyList<strin
 
     public static FreezeForm Empty => new("", All, [], TypedTime.Empty, TypedTime.Empty);
 
+    /// <summary>The form for a schedule that will replace this one. The form has room for one weekly period.</summary>
+    public static FreezeForm Like(FreezeSchedule schedule)
+    {
+        var span = schedule.Weekly[0];
+        var form = Empty with
+        {
+            Reason = schedule.Reason,
+            Environments = schedule.Environments ?? [],
+            Services = string.Join('\n', schedule.Services ?? []),
+            IsWeekly = true,
+            Weekly = new WeeklyFields(span.From.Day, span.From.Clock, span.Until.Day, span.Until.Clock, schedule.TimeZone),
+        };
+        if (schedule.Policies is not null)
+            return form with { Scope = Only, Policies = schedule.Policies };
+        return schedule.Except.Count > 0 ? form with { Scope = Except, Policies = schedule.Except } : form;
+    }
+
     public static FreezeForm Read(IFormCollection form)
     {
         return new FreezeForm(

@@ -42,8 +42,13 @@ internal static class FreezePages
         return Page.Of<FreezesPage>(new FreezesModel(single, weekly, warnings));
     }
 
-    private static async Task<IResult> ShowForm(NamedPolicyService policies) =>
-        Page.Of<NewFreezePage>(await ModelOfAsync(FreezeForm.Empty, policies));
+    private static async Task<IResult> ShowForm(
+        HttpContext context, string? like, NamedPolicyService policies, FreezeScheduleService schedules)
+    {
+        var earlier = like is null ? null : await FreezeSchedulePages.FindAsync(context, like, schedules);
+        var form = earlier is null ? FreezeForm.Empty : FreezeForm.Like(earlier.Schedule);
+        return Page.Of<NewFreezePage>(await ModelOfAsync(form, policies));
+    }
 
     private static async Task<IResult> Start(
         HttpContext context, FreezeService freezes, FreezeScheduleService schedules, NamedPolicyService policies)

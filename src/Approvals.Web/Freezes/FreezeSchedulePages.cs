@@ -50,7 +50,7 @@ internal static class FreezeSchedulePages
         return refusal.Code == RefusalCode.NotFound ? NotFound : Page.Of<ErrorPage>(ErrorModel.Of(problem, context), problem.Status);
     }
 
-    private static async Task<ListedSchedule?> FindAsync(HttpContext context, string id, FreezeScheduleService schedules)
+    internal static async Task<ListedSchedule?> FindAsync(HttpContext context, string id, FreezeScheduleService schedules)
     {
         if (!Guid.TryParseExact(id, "D", out var schedule))
             return null;
