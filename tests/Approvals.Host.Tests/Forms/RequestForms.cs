@@ -131,8 +131,7 @@ internal static class RequestForms
         var request = await AskAsync(site, "Restart");
         return new FormUse("/", "/approvals/batch", () => CountAsync(site, request, "votes"))
         {
-            Typed = [("ids", request.Split('/')[^1] + ":1"), ("verdict", "approve")],
-            Confirmation = [("confirmed", "yes")],
+            Typed = [("ids", request.Split('/')[^1] + ":1"), ("verdict", "approve"), ("confirmed", "yes")],
             Undo = () => site.SubmitAsync($"{request}/retract"),
         };
     }

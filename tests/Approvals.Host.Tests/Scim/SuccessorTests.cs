@@ -242,7 +242,7 @@ public abstract class SuccessorTests(SuccessorTests.Company company)
         (await ReplaceAsync(Root, Ann, Bob)).Expect(200);
         (await ReplaceAsync(Ci, Bob, "carl")).ExpectProblem(403, "forbidden");
         await directory.SetActiveAsync(bob, isActive: false);
-        (await ReplaceAsync(Root, Ann, "carl")).Expect(409).String("detail").ShouldContain($"user:{Bob} votes on behalf");
+        (await ReplaceAsync(Root, Ann, "carl")).Expect(409).String("detail").ShouldStartWith($"{Bob} votes on behalf");
         (await ReplaceAsync(Ci, Bob, "carl")).Expect(200);
         (await approval.Approve(Named("carl", "approver"))).Expect(200).String("status").ShouldBe("approved");
 
