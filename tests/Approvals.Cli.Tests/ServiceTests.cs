@@ -171,7 +171,7 @@ public sealed partial class ServiceTests(RealService service) : IClassFixture<Re
     [Fact]
     public async Task Commands_of_the_host_run_with_its_arguments_and_exit_codes()
     {
-        var environment = service.Settings.Select(setting => (setting.Key, setting.Value)).Append(("APPROVALS_HOST_DLL", Built.Host)).ToList();
+        var environment = service.Settings.Select(setting => (setting.Key, setting.Value)).Append(("APPROVALS_HOST_DLL", TestedPrograms.Server)).ToList();
         await CreateAsync("Deploy 4717");
         var run = await Shell.RunAsync("approvals audit verify", environment);
         run.Exit.ShouldBe(0, run.Error);

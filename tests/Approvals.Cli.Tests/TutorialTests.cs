@@ -25,7 +25,7 @@ public sealed partial class TutorialTests : IDisposable
         var url = $"http://127.0.0.1:{Ports.Free()}";
         // With the signing key, tokens can stand in for the reader's browser.
         using var demo = new Shell(
-            $"exec dotnet '{Built.Host}' --demo --urls {url} >&2", ("Auth__Jwt__SigningKey", Tokens.SigningKey),
+            $"exec dotnet '{TestedPrograms.Server}' --demo --urls {url} >&2", ("Auth__Jwt__SigningKey", Tokens.SigningKey),
             ("TMPDIR", directory.FullName));
         await demo.SaysAsync("The demo is ready");
 

@@ -69,7 +69,7 @@ public sealed class ClusterScriptTests(ITestOutputHelper output) : IDisposable
             root = root.Parent!;
         return Shell.Run(
         [
-            "env", $"PORT={port}", $"APPROVALS_CLUSTER_DIR={directory}", $"APPROVALS_HOST={HostProcess.CurrentAssembly}", "RateLimits__PermitsPerMinute=0",
+            "env", $"PORT={port}", $"APPROVALS_CLUSTER_DIR={directory}", $"APPROVALS_HOST={TestedPrograms.Server}", "RateLimits__PermitsPerMinute=0",
             Path.Combine(root.FullName, "cluster"), .. arguments.Split(' '),
         ]);
     }

@@ -68,7 +68,7 @@ public sealed class PreviousReleaseTests
         var current = cluster.Nodes[0].Host;
         var previous = cluster.Nodes[1].Host;
         (await current.StopAsync()).ShouldBe(0, current.Output);
-        current.Assembly = HostProcess.CurrentAssembly;
+        current.Assembly = TestedPrograms.Server;
         await current.StartAsync();
         await cluster.MendAsync();
 

@@ -105,5 +105,5 @@ public sealed class ReadOnlyRootTests
 
     /// <returns>The output of a command, which must succeed.</returns>
     private static string RunCommand(NodesOnDatabase site, params string[] command) =>
-        Shell.Run(["env", "--chdir", site.Directory, .. ReadOnly, "dotnet", HostProcess.CurrentAssembly, .. command]);
+        Shell.Run(["env", "--chdir", site.Directory, .. ReadOnly, "dotnet", TestedPrograms.Server, .. command]);
 }

@@ -25,7 +25,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output) : IDisposable
     [Fact]
     public async Task Upgrade_rollback_and_second_upgrade_under_load_lose_nothing_and_revocations_cross_versions()
     {
-        string[] assemblies = [HostProcess.CurrentAssembly, ReleasedServer.Previous, HostProcess.CurrentAssembly];
+        string[] assemblies = [TestedPrograms.Server, ReleasedServer.Previous, TestedPrograms.Server];
         await File.WriteAllTextAsync(keyFile, RandomNumberGenerator.GetHexString(64));
         // Nodes issue tokens only with these two settings.
         await using var cluster = await TestCluster.StartReleasedAsync(
@@ -66,7 +66,7 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output) : IDisposable
         "env",
         [
             "Database__Provider=postgres", $"Database__ConnectionString={cluster.Database}",
-            "dotnet", HostProcess.CurrentAssembly, .. command,
+            "dotnet", TestedPrograms.Server, .. command,
         ]);
 
     /// <summary>Waits until the nodes form one cluster, and then for more acknowledged writes.</summary>

@@ -116,7 +116,7 @@ public sealed class ServerProgramTests : IDisposable
 
     private Process Start(string[] arguments, params (string Name, string Value)[] environment)
     {
-        var start = new ProcessStartInfo("dotnet", [HostProcess.CurrentAssembly, .. arguments]) { UseShellExecute = false, WorkingDirectory = directory.FullName, RedirectStandardOutput = true, RedirectStandardError = true };
+        var start = new ProcessStartInfo("dotnet", [TestedPrograms.Server, .. arguments]) { UseShellExecute = false, WorkingDirectory = directory.FullName, RedirectStandardOutput = true, RedirectStandardError = true };
         foreach (var (name, value) in environment)
             start.Environment[name] = value;
         processes.Add(Process.Start(start)!);

@@ -144,7 +144,7 @@ public sealed partial class SqliteRecoveryTests : IAsyncLifetime
         }
     }
 
-    private Process Start(params string[] args) => Process.Start(new ProcessStartInfo("dotnet", [HostProcess.CurrentAssembly, .. args])
+    private Process Start(params string[] args) => Process.Start(new ProcessStartInfo("dotnet", [TestedPrograms.Server, .. args])
     {
         WorkingDirectory = site.Directory,
         RedirectStandardOutput = true,

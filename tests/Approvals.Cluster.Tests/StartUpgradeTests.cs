@@ -26,7 +26,7 @@ public sealed class StartUpgradeTests(ITestOutputHelper output)
         using var stop = new CancellationTokenSource();
         var load = Task.WhenAll(Enumerable.Range(0, 4).Select(_ => Task.Run(() => CompeteAsync(cluster, stop.Token))));
         await WorkAsync(cluster, load);
-        await ReplaceNodesAsync(cluster, HostProcess.CurrentAssembly, load);
+        await ReplaceNodesAsync(cluster, TestedPrograms.Server, load);
         await ReplaceNodesAsync(cluster, released, load);
         await stop.CancelAsync();
         await load;

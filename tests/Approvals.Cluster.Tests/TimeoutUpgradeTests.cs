@@ -69,7 +69,7 @@ public sealed class TimeoutUpgradeTests(ITestOutputHelper output)
     {
         var paths = await Task.WhenAll(Enumerable.Range(1, 20).Select(seconds => CreateAsync(other, stages: 1, timeoutMs: 1000 * seconds)));
         (await node.StopAsync()).ShouldBe(0, node.Output);
-        node.Assembly = HostProcess.CurrentAssembly;
+        node.Assembly = TestedPrograms.Server;
         await node.StartAsync();
         await cluster.MendAsync();
         var outcomes = await Task.WhenAll(paths.Select(path => OutcomeAsync(other, path)));

@@ -71,7 +71,7 @@ public sealed class TwoPersonFaultTests(ITestOutputHelper output)
         // This throws unless the command exits with 0.
         output.WriteLine(Shell.Run(
             "env", "Database__Provider=postgres", "Database__ConnectionString=" + cluster.Database,
-            "dotnet", HostProcess.CurrentAssembly, "audit", "verify"));
+            "dotnet", TestedPrograms.Server, "audit", "verify"));
     }
 
     /// <param name="keys">For each key with the proposal's name, the approved request that its log entry names.</param>

@@ -5,6 +5,9 @@ namespace Approvals.Testing;
 /// <summary>The paths of this repository's programs that the tests start.</summary>
 public static class TestedPrograms
 {
+    /// <summary>The assembly of the server that <c>./test</c> has packaged, or else that of the normal build.</summary>
+    public static string Server => Environment.GetEnvironmentVariable("APPROVALS_HOST") ?? PathOf("Server");
+
     /// <summary>The CLI that <c>./test</c> has packaged, or else that of the normal build. Its file name is <c>approvals</c>.</summary>
     public static string Cli => Environment.GetEnvironmentVariable("APPROVALS_CLI") ?? FrameworkDependentCli;
 

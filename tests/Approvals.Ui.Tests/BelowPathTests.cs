@@ -56,7 +56,7 @@ public sealed class BelowPathTests(SqliteTestSite site, BelowPathTests.Shared be
 
         internal string Root => $"http://127.0.0.1:{Port}{Base}";
 
-        internal Node Node { get; private set; } = null!;
+        internal ServerProcess Node { get; private set; } = null!;
 
         /// <summary>The node has a database of its own, because only one node can use an SQLite file.</summary>
         public async Task InitializeAsync() =>

@@ -73,7 +73,7 @@ public sealed class FirstPipelineTests(SqliteTestSite site) : IDisposable
 
     private static Match Find(string text, string pattern) => Regex.Match(text, pattern, RegexOptions.None, TimeSpan.FromMinutes(1));
 
-    private async Task SetUpTeamAsync(Node server)
+    private async Task SetUpTeamAsync(ServerProcess server)
     {
         await Eventually.Async(() => server.Output.Contains("/invite/", StringComparison.Ordinal));
         await ann.GotoAsync(Find(server.Output, @"http://\S+/invite/\w+").Value);

@@ -25,7 +25,7 @@ public sealed class FirstWeekTests(SqliteTestSite site) : IAsyncLifetime
     private readonly List<ReadMail> emails = [];
     private MailServer smtp = null!;
     private FakeSlack slack = null!;
-    private Node server = null!;
+    private ServerProcess server = null!;
 
     public async Task InitializeAsync()
     {

@@ -143,7 +143,7 @@ public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
     }
 
     /// <summary>Ann signs in at a terminal and runs a command, which only Bob can approve.</summary>
-    private async Task SignInAndRunAsync(Node server, IPage ann, IPage bob)
+    private async Task SignInAndRunAsync(ServerProcess server, IPage ann, IPage bob)
     {
         var (url, code, login) = await installation.StartLoginAsync(server);
         await ann.GotoAsync(url);
@@ -170,7 +170,7 @@ public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
     }
 
     /// <summary>The pages on the way from a reset or deactivation to a request that too few people can vote on.</summary>
-    private async Task CheckDepartureAsync(Node server, IPage ann)
+    private async Task CheckDepartureAsync(ServerProcess server, IPage ann)
     {
         await ann.GotoAsync(server.Url + "/people/reset?name=bob@example.com");
         await CheckAsync(ann, "reset");

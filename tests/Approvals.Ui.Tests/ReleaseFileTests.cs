@@ -141,7 +141,7 @@ public sealed class ReleaseFileTests(SqliteTestSite site) : IDisposable
     }
 
     /// <summary>Sets up a new server in the browser, starts the job with a new API key, and approves its request.</summary>
-    private async Task ApproveAsync(Node server, string job)
+    private async Task ApproveAsync(ServerProcess server, string job)
     {
         await Eventually.Async(() => server.Output.Contains("/invite/", StringComparison.Ordinal));
         await using var browser = await site.Browser.NewContextAsync();

@@ -1,6 +1,7 @@
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Approvals.Testing;
 using Approvals.Ui.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 
@@ -49,7 +50,7 @@ public sealed class SamplePolicyTests(SqliteTestSite site)
         home.Delete(recursive: true);
     }
 
-    private static async Task<JsonElement> SendAsync(Node server, string token, HttpMethod method, string path, object? body = null)
+    private static async Task<JsonElement> SendAsync(ServerProcess server, string token, HttpMethod method, string path, object? body = null)
     {
         using var http = new HttpClient();
         using var request = new HttpRequestMessage(method, server.Url + path) { Content = body is null ? null : JsonContent.Create(body) };
@@ -60,7 +61,7 @@ public sealed class SamplePolicyTests(SqliteTestSite site)
         return JsonElement.Parse(text);
     }
 
-    private async Task DecideAsync(Node server, string policy, string requester, string context, Turn[] turns)
+    private async Task DecideAsync(ServerProcess server, string policy, string requester, string context, Turn[] turns)
     {
         var file = Path.Combine(AppContext.BaseDirectory, "../../../../../samples/policies", policy + ".json");
         var admin = Testing.Tokens.Create("op@company.com", ["operator"], []);

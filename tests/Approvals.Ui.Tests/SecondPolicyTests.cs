@@ -13,7 +13,7 @@ public sealed class SecondPolicyTests(SqliteTestSite site) : IAsyncLifetime, IDi
 {
     private readonly Installation installation = new();
     private readonly List<IBrowserContext> browsers = [];
-    private Node server = null!;
+    private ServerProcess server = null!;
 
     public async Task InitializeAsync() =>
         server = await Node.StartAsync(installation.Folder, ("ASPNETCORE_ENVIRONMENT", "Production"), ("Auth__Jwt__SigningKey", ""));

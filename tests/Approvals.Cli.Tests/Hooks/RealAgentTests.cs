@@ -99,7 +99,7 @@ public sealed class RealAgentTests
         Directory.Exists(Path.Combine(folder, "node_modules")).ShouldBeTrue("run 'npm ci' in tests/coding-agents, or ./test --system");
         using var shell = new Shell(
             $"""exec unshare --map-root-user --net --pid --fork --kill-child --mount-proc node "$FOLDER/run.mjs" "$HOST" "$CLI" {agent} {string.Join(' ', situations)}""",
-            ("FOLDER", folder), ("HOST", Built.Host), ("CLI", Built.ToolFolder), ("SIGNING_KEY", Tokens.SigningKey), ("OPERATOR_TOKEN", Tokens.Create("ann", ["approver", "operator"], [])));
+            ("FOLDER", folder), ("HOST", TestedPrograms.Server), ("CLI", Built.ToolFolder), ("SIGNING_KEY", Tokens.SigningKey), ("OPERATOR_TOKEN", Tokens.Create("ann", ["approver", "operator"], [])));
         var run = await shell.EndAsync(TimeSpan.FromMinutes(15));
         run.Exit.ShouldBe(0, run.Error);
 

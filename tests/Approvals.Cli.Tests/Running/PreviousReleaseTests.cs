@@ -20,7 +20,7 @@ public sealed class PreviousReleaseTests
     {
         var previousCli = Path.Combine(Path.GetDirectoryName(ReleasedServer.Previous)!, "cli", "approvals");
         var cli = isServerPrevious ? "approvals" : previousCli;
-        var service = new RealService { Assembly = isServerPrevious ? ReleasedServer.Previous : Built.Host };
+        var service = new RealService { Assembly = isServerPrevious ? ReleasedServer.Previous : TestedPrograms.Server };
         await service.InitializeAsync();
         try
         {

@@ -23,7 +23,7 @@ public sealed class RollbackAfterUseTests
         try
         {
             await service.KillAsync();
-            await StartAsync(service, Built.Host);
+            await StartAsync(service, TestedPrograms.Server);
             using var scripts = new RunScripts(service);
             WriteScripts(scripts.Folder);
             string[] commands =

@@ -8,9 +8,6 @@ internal static class Built
 {
     public static readonly string Configuration = MetadataOf("Configuration");
 
-    /// <summary>The assembly of the service that <c>./test</c> has published, or else that of the normal build.</summary>
-    public static readonly string Host = Environment.GetEnvironmentVariable("APPROVALS_HOST") ?? OutputOf("Approvals.Host") + "/Approvals.Host.dll";
-
     /// <summary>The folder with the program <c>approvals</c>.</summary>
     public static readonly string ToolFolder = Path.GetDirectoryName(TestedPrograms.Cli)!;
 
@@ -20,8 +17,6 @@ internal static class Built
     public static readonly string Root = PathOf(".");
 
     public static readonly string Documentation = PathOf("docs/reference/command-line.md");
-
-    private static string OutputOf(string project) => PathOf($"src/{project}/bin/{Configuration}/net11.0");
 
     private static string PathOf(string path) => Path.GetFullPath(Path.Combine(MetadataOf("Root"), path));
 

@@ -1,9 +1,7 @@
 using Approvals.Actors.Cluster;
 using Approvals.Application.Cluster;
+using Approvals.Host.Tests.Support;
 using Approvals.Testing;
-using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.Mvc.Testing;
-using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
@@ -18,26 +16,21 @@ internal sealed class Region : IAsyncDisposable
     /// <summary>The default timeout is short, so that approvals time out while clients still work on them.</summary>
     private const string DefaultTimeout = "8s";
 
-    private readonly WebApplicationFactory<Program> factory;
+    private readonly InProcessServer factory;
     private readonly RecordedExit exit = new();
 
-    private Region(string database, string? clockFile, Action<IServiceCollection>? configure) => factory = new WebApplicationFactory<Program>().WithWebHostBuilder(builder =>
+    private Region(string database, string? clockFile, Action<IServiceCollection>? configure)
     {
-        builder.UseEnvironment("Production");
-        builder.UseSetting("Database:Provider", "postgres");
-        builder.UseSetting("Database:ConnectionString", database);
-        builder.UseSetting("Auth:Jwt:SigningKey", Tokens.SigningKey);
-        builder.UseSetting("RateLimits:PermitsPerMinute", "0");
-        builder.UseSetting("Cluster:DrainDelay", "0");
-        builder.UseSetting("Approvals:DefaultTimeout", DefaultTimeout);
+        List<(string, string)> settings =
+            [("Database:Provider", "postgres"), ("Database:ConnectionString", database), ("Approvals:DefaultTimeout", DefaultTimeout)];
         if (clockFile is not null)
-            builder.UseSetting("Testing:ClockOffsetFile", clockFile);
-        builder.ConfigureTestServices(services =>
+            settings.Add(("Testing:ClockOffsetFile", clockFile));
+        factory = new InProcessServer("Production", settings, services =>
         {
             services.Replace(ServiceDescriptor.Singleton<INodeExit>(exit));
             configure?.Invoke(services);
         });
-    });
+    }
 
     public HttpClient Client { get; private set; } = null!;
 

@@ -57,7 +57,7 @@ internal sealed class Installation : IAsyncDisposable
     {
         if (node is not null)
             await node.DisposeAsync();
-        node = new HostProcess(folder, settings, isRestarted: isRestarted) { Assembly = assembly ?? HostProcess.CurrentAssembly };
+        node = new HostProcess(folder, settings, isRestarted: isRestarted) { Assembly = assembly ?? TestedPrograms.Server };
         await node.StartAsync();
     }
 
@@ -96,7 +96,7 @@ internal sealed class Installation : IAsyncDisposable
         }
 
         var script = Placed(commands.Replace("5433", sparePort.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal))
-            .Replace("approvals-server", $"dotnet '{HostProcess.CurrentAssembly}'", StringComparison.Ordinal);
+            .Replace("approvals-server", $"dotnet '{TestedPrograms.Server}'", StringComparison.Ordinal);
         var file = Path.Combine(folder, $"{Guid.NewGuid():N}.sh");
         var exports = variables.Select(variable => $"export {variable.Key}='{variable.Value}'");
         await File.WriteAllLinesAsync(file, ["set -eu", $"PATH=\"$PATH:{PostgresServer.Programs}\"", $"cd '{folder}'", .. exports, script]);

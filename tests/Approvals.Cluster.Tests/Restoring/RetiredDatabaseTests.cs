@@ -38,7 +38,7 @@ public sealed class RetiredDatabaseTests
         (await site.RunAsync(provider == "sqlite" ? RestoreSqliteAndMoveBack : RestorePostgres)).ShouldContain("database is retired");
 
         await ShouldRefuseAsync(site, ReleasedServer.Previous);
-        await ShouldRefuseAsync(site, HostProcess.CurrentAssembly);
+        await ShouldRefuseAsync(site, TestedPrograms.Server);
         await site.RunAsync($"approvals-server db reactivate --successor {answer}");
         await site.StartAsync(ReleasedServer.Previous);
         var read = await Ci.GetAsync(site.Node.Client, approved);
@@ -51,7 +51,7 @@ public sealed class RetiredDatabaseTests
     [InlineData(false)]
     public async Task Node_that_wakes_up_on_a_retired_database_starts_nothing_and_exits(bool isPreviousRelease)
     {
-        var assembly = isPreviousRelease ? ReleasedServer.Previous : HostProcess.CurrentAssembly;
+        var assembly = isPreviousRelease ? ReleasedServer.Previous : TestedPrograms.Server;
         await using var site = await Installation.CreateAsync("postgres");
         await site.StartAsync(assembly);
         var approved = await LostRestrictions.ApproveAsync(site.Node);

@@ -1,8 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Net;
-using System.Reflection;
-using System.Text;
 using System.Text.Json;
 using Approvals.Client.Transport;
 using Approvals.Testing;
@@ -10,8 +7,8 @@ using Approvals.Testing;
 namespace Approvals.Cluster.Tests.Support;
 
 /// <summary>
-/// A real host process on loopback that can be killed, paused and started again with the same data. A node that was removed from the cluster ends its
-/// process and must be started again. This class can do that, in the same way as <c>./cluster</c> and systemd.
+/// A <see cref="ServerProcess"/> as a node of a cluster, which can also be stopped and paused. A node that was removed from the cluster
+/// exits. This class can start it again, as <c>./cluster</c> and systemd do.
 /// </summary>
 internal sealed class HostProcess : IAsyncDisposable
 {
@@ -21,22 +18,13 @@ internal sealed class HostProcess : IAsyncDisposable
     /// <summary>The node logs this text before it ends itself, in a line that also contains the reason.</summary>
     private const string EndingText = "This node is stopping and must be restarted";
 
-    private const int MostOutput = 4_000_000;
-
     private static readonly TimeSpan BeforeRestart = TimeSpan.FromSeconds(1);
 
-    /// <summary>The assembly that <c>./test</c> has published, or else the assembly of the normal build.</summary>
-    public static readonly string CurrentAssembly = Environment.GetEnvironmentVariable("APPROVALS_HOST")
-        ?? typeof(HostProcess).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(attribute => attribute.Key == "HostAssembly").Value!;
-
-    private readonly Dictionary<string, string> settings;
-    private readonly string workingDirectory;
+    private readonly ServerProcess server;
     private readonly NetworkNode? network;
     private readonly bool isRestarted;
-    private readonly StringBuilder output = new();
     private readonly ConcurrentQueue<string> endings = new();
     private readonly Lock gate = new();
-    private Process? process;
 
     /// <summary>False from the time when a test ends the process until the test starts it again.</summary>
     private bool isWanted;
@@ -49,31 +37,31 @@ internal sealed class HostProcess : IAsyncDisposable
     public HostProcess(string workingDirectory, IReadOnlyDictionary<string, string> settings, NetworkNode? network = null, bool isRestarted = false)
     {
         this.isRestarted = isRestarted;
-        this.workingDirectory = workingDirectory;
         this.network = network;
-        this.settings = new(settings, StringComparer.Ordinal);
-        Port = Ports.Free();
+        // There is no rate limit, because these tests need load. A test about the limits sets its own.
+        (string, string)[] all = [("RateLimits:PermitsPerMinute", "0"), .. settings.Select(setting => (setting.Key, setting.Value))];
+        server = new ServerProcess(all, workingDirectory) { Address = network?.Address ?? "127.0.0.1", OnLine = Observe };
         var connections = new SocketsHttpHandler { PooledConnectionLifetime = TimeSpan.FromMinutes(1), ConnectTimeout = TimeSpan.FromSeconds(2) };
         Client = new HttpClient(new ConnectionResetHandler(connections))
         {
-            BaseAddress = new Uri($"http://{network?.Address ?? "127.0.0.1"}:{Port}"),
+            BaseAddress = new Uri(server.Url),
             Timeout = TimeSpan.FromSeconds(70),
         };
     }
 
     /// <summary>The server that the next start runs.</summary>
-    public string Assembly { get; set; } = CurrentAssembly;
+    public string Assembly { get; set; } = TestedPrograms.Server;
 
     /// <summary>A command that receives the server's command line as its arguments, and replaces itself with the server.</summary>
     public IReadOnlyList<string> Launcher { get; init; } = [];
 
-    public int Port { get; }
+    public int Port => server.Port;
 
     public HttpClient Client { get; }
 
-    public int Id => process!.Id;
+    public int Id => server.Current!.Id;
 
-    public bool IsRunning => process is { HasExited: false };
+    public bool IsRunning => server.Current is { HasExited: false };
 
     public int Starts => Volatile.Read(ref starts);
 
@@ -89,17 +77,10 @@ internal sealed class HostProcess : IAsyncDisposable
     /// <summary>The exit code and the last output after an unexpected end; otherwise null.</summary>
     public string? Crash { get; private set; }
 
-    public string Output
-    {
-        get
-        {
-            lock (output)
-                return output.ToString();
-        }
-    }
+    public string Output => server.Output;
 
     /// <summary>Sets an environment variable for the next start.</summary>
-    public void Set((string Key, string Value) setting) => settings[setting.Key] = setting.Value;
+    public void Set((string Key, string Value) setting) => server.Set(setting.Key, setting.Value);
 
     /// <summary>Starts the process and waits until the service is ready.</summary>
     public Task StartAsync()
@@ -139,41 +120,27 @@ internal sealed class HostProcess : IAsyncDisposable
     /// </summary>
     public void Pause()
     {
-        var own = process!;
+        var own = server.Current!;
         Signal("STOP", own);
         if (!SpinWait.SpinUntil(() => own.HasExited || IsStopped(own), TimeSpan.FromSeconds(10)))
             throw new TimeoutException("The host did not stop.");
     }
 
-    public void Resume() => Signal("CONT", process!);
+    public void Resume() => Signal("CONT", server.Current!);
 
     /// <summary>Waits until the service is ready, whoever started the process.</summary>
-    public Task ReadyAsync() => Eventually.Async(
-        async () =>
-        {
-            if (Crash is { } crash)
-                throw new InvalidOperationException(crash);
-            if (!isRestarted && process!.HasExited)
-                throw new InvalidOperationException($"The host ended with {process.ExitCode}:\n{Output}");
-            try
-            {
-                using var answer = await Client.GetAsync("/health/ready");
-                return answer.StatusCode == HttpStatusCode.OK;
-            }
-            catch (Exception silent) when (silent is HttpRequestException or TaskCanceledException)
-            {
-                // The service does not listen yet.
-                return false;
-            }
-        },
-        TimeSpan.FromSeconds(90),
-        "the host did not become ready");
+    public Task ReadyAsync() => server.WaitUntilReadyAsync(() =>
+    {
+        if (Crash is { } crash)
+            throw new InvalidOperationException(crash);
+        if (!isRestarted)
+            server.ThrowIfExited();
+    });
 
     public async ValueTask DisposeAsync()
     {
-        if (process is not null)
-            await KillAsync();
-        process?.Dispose();
+        MarkUnwanted();
+        await server.DisposeAsync();
         Client.Dispose();
     }
 
@@ -182,33 +149,16 @@ internal sealed class HostProcess : IAsyncDisposable
         lock (gate)
         {
             isWanted = false;
-            return process!;
+            return server.Current!;
         }
     }
 
     private void Launch()
     {
-        ProcessReaper.EnsureStarted();
-        string[] command = [.. network?.Prefix ?? [], .. Launcher, "dotnet", Assembly, "--urls", Client.BaseAddress!.ToString()];
-        var start = new ProcessStartInfo(command[0], command[1..])
-        {
-            WorkingDirectory = workingDirectory,
-            UseShellExecute = false,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        // There is no rate limit, because these tests need load. A test about the limits sets its own.
-        start.Environment["RateLimits__PermitsPerMinute"] = "0";
-        foreach (var (key, value) in settings)
-            start.Environment[key] = value;
+        server.Command = [.. network?.Prefix ?? [], .. Launcher, "dotnet", Assembly];
         endingReason = null;
-        var started = Process.Start(start)!;
-        process = started;
+        var started = server.Launch();
         Interlocked.Increment(ref starts);
-        started.OutputDataReceived += KeepOutput;
-        started.ErrorDataReceived += KeepOutput;
-        started.BeginOutputReadLine();
-        started.BeginErrorReadLine();
         if (isRestarted)
             _ = RestartAsync(started);
     }
@@ -219,7 +169,7 @@ internal sealed class HostProcess : IAsyncDisposable
         await ended.WaitForExitAsync();
         lock (gate)
         {
-            if (!isWanted || process != ended)
+            if (!isWanted || server.Current != ended)
                 return;
             if (ended.ExitCode <= LastFinal || endingReason is null)
             {
@@ -235,7 +185,7 @@ internal sealed class HostProcess : IAsyncDisposable
             await pause.WaitForNextTickAsync();
         lock (gate)
         {
-            if (isWanted && process == ended)
+            if (isWanted && server.Current == ended)
                 Launch();
         }
     }
@@ -266,20 +216,11 @@ internal sealed class HostProcess : IAsyncDisposable
         kill.WaitForExit();
     }
 
-    private void KeepOutput(object sender, DataReceivedEventArgs line)
+    private void Observe(string line)
     {
-        if (line.Data is null)
-            return;
-        if (line.Data.StartsWith("Stack overflow.", StringComparison.Ordinal))
+        if (line.StartsWith("Stack overflow.", StringComparison.Ordinal))
             Interlocked.Increment(ref stackOverflows);
-        if (line.Data.Contains(EndingText, StringComparison.Ordinal))
-            endingReason = JsonElement.Parse(line.Data).GetProperty("Properties").GetProperty("Reason").GetString();
-        lock (output)
-        {
-            output.AppendLine(line.Data);
-            // The oldest half of a very long output is removed, because tests need only the last lines of a long output.
-            if (output.Length > MostOutput)
-                output.Remove(0, MostOutput / 2);
-        }
+        if (line.Contains(EndingText, StringComparison.Ordinal))
+            endingReason = JsonElement.Parse(line).GetProperty("Properties").GetProperty("Reason").GetString();
     }
 }

@@ -26,7 +26,7 @@ internal sealed class NodesOnDatabase : IAsyncDisposable
     public IReadOnlyList<string> Launcher { get; set; } = [];
 
     /// <summary>The server that new nodes run.</summary>
-    public string Assembly { get; set; } = HostProcess.CurrentAssembly;
+    public string Assembly { get; set; } = TestedPrograms.Server;
 
     public static NodesOnDatabase Sqlite() => new(new(StringComparer.Ordinal) { ["Database__Provider"] = "sqlite" });
 

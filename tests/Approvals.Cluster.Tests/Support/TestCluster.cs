@@ -34,7 +34,7 @@ internal sealed class TestCluster : IAsyncDisposable
 
     /// <param name="server">The server, which the cluster stops at the end; null for a new one.</param>
     public static Task<TestCluster> StartAsync(int count, bool namespaces, PostgresServer? server, params (string Key, string Value)[] settings) =>
-        StartAsync(new TestCluster(namespaces, HostProcess.CurrentAssembly), count, server, settings);
+        StartAsync(new TestCluster(namespaces, TestedPrograms.Server), count, server, settings);
 
     /// <param name="assembly">The server assembly of an earlier release.</param>
     public static Task<TestCluster> StartReleasedAsync(int count, string assembly, params (string Key, string Value)[] settings) =>

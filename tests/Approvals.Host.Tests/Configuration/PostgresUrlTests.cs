@@ -166,7 +166,7 @@ public sealed class PostgresUrlTests(UrlServers servers) : IClassFixture<UrlServ
         async Task<bool> RunAsync(string url)
         {
             command.Environment["Database__ConnectionString"] = servers.Fill(url + "?sslrootcert=system");
-            return (await command.RunAsync("dotnet", BackupTests.HostAssembly, "db", "migrate", "--dry-run")).ExitCode == 0;
+            return (await command.RunAsync("dotnet", TestedPrograms.Server, "db", "migrate", "--dry-run")).ExitCode == 0;
         }
     }
 

@@ -29,7 +29,7 @@ public sealed class PostgresConnectionTests : IDisposable
 
         vote.Json.GetProperty("status").GetString().ShouldBe("approved", vote.Text);
         UseDatabase(bouncer.Over(database));
-        await command.SucceedAsync("dotnet", BackupTests.HostAssembly, "audit", "verify");
+        await command.SucceedAsync("dotnet", TestedPrograms.Server, "audit", "verify");
     }
 
     [Fact]
@@ -44,7 +44,7 @@ public sealed class PostgresConnectionTests : IDisposable
         UseDatabase(await SharedPostgres.CreateDatabaseAsync());
 
         var output = await command.SucceedAsync(
-            "unshare", "--mount", "bash", "-ec", WithoutLibrary, "bash", "dotnet", BackupTests.HostAssembly, "db", "migrate");
+            "unshare", "--mount", "bash", "-ec", WithoutLibrary, "bash", "dotnet", TestedPrograms.Server, "db", "migrate");
 
         output.ShouldNotContain("gssapi");
     }

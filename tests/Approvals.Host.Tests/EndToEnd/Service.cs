@@ -1,41 +1,29 @@
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
-using Approvals.Actors.Cluster;
 using Approvals.Application.Lifecycle;
 using Approvals.Host.Tests.Support;
 using Approvals.Testing;
-using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.AspNetCore.Mvc.Testing.Handlers;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.DependencyInjection.Extensions;
-using Microsoft.Extensions.Hosting;
 
 namespace Approvals.Host.Tests.EndToEnd;
 
 /// <summary>Runs the whole service in this process, on a real database.</summary>
 public sealed class Service : IAsyncDisposable
 {
-    private readonly WebApplicationFactory<Program> factory;
+    private readonly InProcessServer factory;
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-service-").FullName;
 
     public Service(string provider, string? connectionString, params (string Key, string Value)[] settings)
     {
-        factory = new WebApplicationFactory<Program>().WithWebHostBuilder(builder =>
-        {
-            builder.UseEnvironment("Production");
-            builder.UseSetting("Database:Provider", provider);
-            builder.UseSetting("RateLimits:PermitsPerMinute", "0");
-            builder.UseSetting("Database:ConnectionString", connectionString ?? PreparedDatabase.OnSqlite(directory));
-            builder.UseSetting("Auth:Jwt:SigningKey", Testing.Tokens.SigningKey);
-            builder.UseSetting("Cluster:DrainDelay", "0");
-            foreach (var (key, value) in settings.Prepend(TestLimits.Setting))
-                builder.UseSetting(key, value);
-            builder.ConfigureTestServices(services => services.Replace(ServiceDescriptor.Singleton<INodeExit, HostExit>()));
-            builder.ConfigureTestServices(services => services.UseCheapPasswordHashes());
-            builder.ConfigureTestServices(services => ChangeServices?.Invoke(services));
-        });
+        (string, string)[] all =
+        [
+            ServerSettings.HighTimeLimits, ("Database:Provider", provider),
+            ("Database:ConnectionString", connectionString ?? PreparedDatabase.OnSqlite(directory)), .. settings,
+        ];
+        factory = new InProcessServer("Production", all, services => ChangeServices?.Invoke(services));
     }
 
     /// <summary>Called when the service starts, after it has registered its own.</summary>
@@ -119,10 +107,4 @@ public sealed class Service : IAsyncDisposable
         await factory.DisposeAsync();
         Directory.Delete(directory, recursive: true);
     }
-}
-
-/// <summary>Stops the service instead of the process, because the tests run in the same process.</summary>
-internal sealed class HostExit(IHostApplicationLifetime lifetime) : INodeExit
-{
-    public void End(string reason) => lifetime.StopApplication();
 }

@@ -185,7 +185,7 @@ public sealed partial class BackupTests : IDisposable
     /// <summary>Runs commands in the temporary directory and returns what they print.</summary>
     private async Task<string> ShellAsync(string commands, bool isPostgres, params (string Name, string Value)[] environment)
     {
-        var script = commands.Replace("approvals-server", $"dotnet '{HostAssembly}'", StringComparison.Ordinal);
+        var script = commands.Replace("approvals-server", $"dotnet '{TestedPrograms.Server}'", StringComparison.Ordinal);
         string[] words = ["sh", "-euc", $"PATH=\"$PATH:{PostgresServer.Programs}\"; cd '{directory}'; {script}"];
         if (isPostgres && Environment.IsPrivilegedProcess)
             words = ["runuser", "-u", "postgres", "--", .. words];
@@ -198,9 +198,6 @@ public sealed partial class BackupTests : IDisposable
         process.ExitCode.ShouldBe(0, await output + await errors);
         return await output;
     }
-
-    /// <summary>The copy beside the tests has no native libraries.</summary>
-    internal static string HostAssembly => Environment.GetEnvironmentVariable("APPROVALS_HOST") ?? Path.Combine(Root(), "src/Approvals.Host/bin/Release/net11.0/Approvals.Host.dll");
 
     private static string Root()
     {

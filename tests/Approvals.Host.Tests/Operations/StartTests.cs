@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
+using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Operations;
 
@@ -96,7 +97,7 @@ public sealed class StartTests : IDisposable
     private async Task<(int Code, string Errors, string Output)> StartWithOutput(params string[] args)
     {
         var start = new ProcessStartInfo("dotnet") { RedirectStandardError = true, RedirectStandardOutput = true, UseShellExecute = false, WorkingDirectory = directory };
-        start.ArgumentList.Add(BackupTests.HostAssembly);
+        start.ArgumentList.Add(TestedPrograms.Server);
         Array.ForEach(args, start.ArgumentList.Add);
         foreach (var (name, value) in variables)
             start.Environment[name] = value;

@@ -1,7 +1,5 @@
-using System.Diagnostics;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
-using System.Text;
 using System.Text.Json;
 using Approvals.Testing;
 
@@ -13,23 +11,24 @@ public sealed class LiveService : IAsyncLifetime
     public const string ApiKey = "ak_a-key-for-the-samples";
     public const string WebhookSecret = "whsec_c2VjcmV0LWZvci10aGUtc2FtcGxlcy0zMi1ieXRlcyE=";
 
-    private readonly string directory = Directory.CreateTempSubdirectory("approvals-samples-").FullName;
-    private readonly StringBuilder output = new();
     private readonly HttpClient http = new();
-    private Process? process;
 
-    public string Url { get; } = $"http://127.0.0.1:{Ports.Free()}";
+    private readonly ServerProcess server = new(
+    [
+        ServerSettings.Development, .. ServerSettings.Common, ServerSettings.HighTimeLimits,
+        ("Auth:ApiKeys:0:Key", ApiKey), ("Auth:ApiKeys:0:Name", "ci"), ("Auth:ApiKeys:0:Roles:0", "requester"),
+    ]);
+
+    public string Url => server.Url;
 
     /// <summary>The server's SQLite database.</summary>
-    public string DatabaseFile => Path.Combine(directory, "data", "approvals.db");
+    public string DatabaseFile => Path.Combine(server.Folder, "data", "approvals.db");
 
     /// <summary>More environment variables for the server. Add them before it starts.</summary>
-    public IDictionary<string, string> Settings { get; } = new Dictionary<string, string>(StringComparer.Ordinal);
+    public IDictionary<string, string> Settings => server.Variables;
 
     /// <summary>The server to start, such as a <see cref="ReleasedServer"/>. By default, it is the server of this build.</summary>
-    public string HostAssembly { get; init; } =
-        Environment.GetEnvironmentVariable("APPROVALS_HOST")
-        ?? Path.Combine(Root, "src/Approvals.Host/bin/Release/net11.0/Approvals.Host.dll");
+    public string HostAssembly { get; init; } = TestedPrograms.Server;
 
     public static string Root { get; } = FindRoot();
 
@@ -49,46 +48,16 @@ public sealed class LiveService : IAsyncLifetime
         }
     }
 
-    public async Task InitializeAsync()
+    public Task InitializeAsync()
     {
-        ProcessReaper.EnsureStarted();
-        ProcessReaper.Remove(directory);
-        var start = new ProcessStartInfo("dotnet", [HostAssembly, "--urls", Url])
-        {
-            WorkingDirectory = directory,
-            UseShellExecute = false,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        foreach (var (name, value) in new Dictionary<string, string>(StringComparer.Ordinal)
-        {
-            ["ASPNETCORE_ENVIRONMENT"] = "Development",
-            ["RateLimits__PermitsPerMinute"] = "0",
-            ["Testing__TimeLimitFactor"] = $"{TestTimeLimits.Factor}",
-            ["Auth__Jwt__SigningKey"] = Tokens.SigningKey,
-            ["Auth__ApiKeys__0__Key"] = ApiKey,
-            ["Auth__ApiKeys__0__Name"] = "ci",
-            ["Auth__ApiKeys__0__Roles__0"] = "requester",
-        })
-            start.Environment[name] = value;
-        foreach (var (name, value) in Settings)
-            start.Environment[name] = value;
-        process = Process.Start(start)!;
-        process.OutputDataReceived += Keep;
-        process.ErrorDataReceived += Keep;
-        process.BeginOutputReadLine();
-        process.BeginErrorReadLine();
-        await Eventually.Async(IsReadyAsync, TimeSpan.FromSeconds(90), "the service did not become ready");
+        server.Command = ["dotnet", HostAssembly];
+        return server.StartAsync();
     }
 
     public async Task DisposeAsync()
     {
-        process?.Kill();
-        if (process is not null)
-            await process.WaitForExitAsync();
-        process?.Dispose();
         http.Dispose();
-        Directory.Delete(directory, recursive: true);
+        await server.DisposeAsync();
     }
 
     /// <summary>Asks for an approval with the API key.</summary>
@@ -148,31 +117,6 @@ public sealed class LiveService : IAsyncLifetime
         var text = await answer.Content.ReadAsStringAsync();
         answer.IsSuccessStatusCode.ShouldBeTrue(text);
         return JsonElement.Parse(text);
-    }
-
-    private async Task<bool> IsReadyAsync()
-    {
-        if (process!.HasExited)
-            throw new InvalidOperationException($"The service ended with {process.ExitCode}:\n{output}");
-        try
-        {
-            using var answer = await http.GetAsync(Url + "/health/ready");
-            return answer.IsSuccessStatusCode;
-        }
-        catch (HttpRequestException)
-        {
-            // The service does not listen yet.
-            return false;
-        }
-    }
-
-    private void Keep(object sender, DataReceivedEventArgs line)
-    {
-        // The end of a stream is reported as null.
-        if (line.Data is null)
-            return;
-        lock (output)
-            output.AppendLine(line.Data);
     }
 
     private static string FindRoot()

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Approvals.Testing;
 
 namespace Approvals.Ui.Tests.Support;
 
@@ -11,7 +12,7 @@ internal sealed class Balancer : IAsyncDisposable
     private readonly int[] ports;
     private readonly Task accepting;
 
-    public Balancer(params Node[] nodes)
+    public Balancer(params ServerProcess[] nodes)
     {
         ports = [.. nodes.Select(node => node.Port)];
         listener.Start();

@@ -18,9 +18,9 @@ public class BrowserTestSite : IAsyncLifetime
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-ui-").FullName;
     private IPlaywright playwright = null!;
     private (string Key, string Value)[] database = [];
-    private Node? second;
+    private ServerProcess? second;
 
-    internal Node First { get; private set; } = null!;
+    internal ServerProcess First { get; private set; } = null!;
 
     public IBrowser Browser { get; private set; } = null!;
 
@@ -78,7 +78,7 @@ public class BrowserTestSite : IAsyncLifetime
         Directory.Delete(directory, recursive: true);
     }
 
-    internal async Task<Node> SecondAsync() => second ??= await StartNodeAsync();
+    internal async Task<ServerProcess> SecondAsync() => second ??= await StartNodeAsync();
 
     /// <summary>Kills the second node. The next test that needs one starts another.</summary>
     internal async Task KillSecondAsync()
@@ -88,14 +88,14 @@ public class BrowserTestSite : IAsyncLifetime
     }
 
     /// <summary>Starts another node on the same database. The caller must dispose it.</summary>
-    internal Task<Node> StartNodeAsync(params (string Key, string Value)[] settings) => Node.StartAsync(directory, [.. database, .. settings]);
+    internal Task<ServerProcess> StartNodeAsync(params (string Key, string Value)[] settings) => Node.StartAsync(directory, [.. database, .. settings]);
 
     /// <summary>Creates a database, and returns the settings for it.</summary>
     protected virtual async Task<(string Key, string Value)[]> NewDatabaseAsync() =>
         [("Database__Provider", "postgres"), ("Database__ConnectionString", await SharedPostgres.CreateDatabaseAsync())];
 
     /// <summary>Creates an approval through the API of a node, by default the first one, and returns its id.</summary>
-    internal async Task<string> AskAsync(object body, string requester = "ci@example.com", Node? node = null)
+    internal async Task<string> AskAsync(object body, string requester = "ci@example.com", ServerProcess? node = null)
     {
         var created = await CallAsync(requester, ["requester"], (node ?? First).Url + "/api/approvals", body);
         return created.GetProperty("id").GetString()!;

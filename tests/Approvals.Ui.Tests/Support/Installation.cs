@@ -34,7 +34,7 @@ internal sealed class Installation : IDisposable
     public string PathOf(string file) => Path.Combine(Folder, file);
 
     /// <summary>Unpacks and starts the server as the README describes, but on a free port.</summary>
-    public async Task<Node> StartArchiveAsync(params (string Name, string Value)[] settings)
+    public async Task<ServerProcess> StartArchiveAsync(params (string Name, string Value)[] settings)
     {
         var steps = FirstBlock("README.md", "## Install for a team", "sh").Split('\n');
         await RunAsync(steps[0]);
@@ -42,7 +42,7 @@ internal sealed class Installation : IDisposable
     }
 
     /// <summary>Installs the CLI and runs <c>approvals login</c> until it shows where to enter its code.</summary>
-    public async Task<(string Url, string Code, Task<string> Output)> StartLoginAsync(Node server)
+    public async Task<(string Url, string Code, Task<string> Output)> StartLoginAsync(ServerProcess server)
     {
         var install = FirstBlock("docs/start/install.md", "### Install the CLI from a release file", "bash");
         // The terminal needs an input that stays open.

@@ -1,8 +1,5 @@
 using Approvals.Host.Tests.Api.Support;
 using Approvals.Host.Tests.Support;
-using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.Mvc.Testing;
-using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -11,28 +8,23 @@ namespace Approvals.Host.Tests.Browser.Support;
 /// <summary>Runs the whole service on a real loopback port, so that browsers can use it.</summary>
 public sealed class BrowserTestHost : IAsyncDisposable
 {
-    private readonly WebApplicationFactory<Program> factory;
+    private readonly InProcessServer factory;
     private readonly CollectingLog log = new();
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-site-").FullName;
 
     private BrowserTestHost(string environment, string? connectionString, (string Key, string Value)[] settings, Action<IServiceCollection>? changeServices = null)
     {
         File.WriteAllText(ClockOffset, "0");
-        factory = new WebApplicationFactory<Program>().WithWebHostBuilder(builder =>
+        (string, string)[] all =
+        [
+            Testing.ServerSettings.HighTimeLimits, ("Testing:ClockOffsetFile", ClockOffset),
+            ("Database:Provider", connectionString is null ? "sqlite" : "postgres"),
+            ("Database:ConnectionString", connectionString ?? PreparedDatabase.OnSqlite(directory)), .. settings,
+        ];
+        factory = new InProcessServer(environment, all, services =>
         {
-            builder.UseEnvironment(environment);
-            builder.ConfigureTestServices(services => services.AddSingleton(LoggerFactory.Create(logging => logging.AddProvider(log))));
-            builder.ConfigureTestServices(services => services.UseCheapPasswordHashes());
-            builder.ConfigureTestServices(services => changeServices?.Invoke(services));
-            builder.UseUrls("http://127.0.0.1:0");
-            builder.UseSetting("Database:Provider", connectionString is null ? "sqlite" : "postgres");
-            builder.UseSetting("RateLimits:PermitsPerMinute", "0");
-            builder.UseSetting("Database:ConnectionString", connectionString ?? PreparedDatabase.OnSqlite(directory));
-            builder.UseSetting("Auth:Jwt:SigningKey", Testing.Tokens.SigningKey);
-            builder.UseSetting("Cluster:DrainDelay", "0");
-            builder.UseSetting("Testing:ClockOffsetFile", ClockOffset);
-            foreach (var (key, value) in settings.Prepend(TestLimits.Setting))
-                builder.UseSetting(key, value);
+            services.AddSingleton(LoggerFactory.Create(logging => logging.AddProvider(log)));
+            changeServices?.Invoke(services);
         });
         factory.UseKestrel();
         factory.StartServer();
