@@ -53,6 +53,7 @@ internal static class EntryColumns
     public static IRowColumns<PendingEntry> Remarks(this IRowColumns<PendingEntry> entries) => entries
         .With("paused_ms", Bigint, (pending, _) => pending.Entry.After.PausedMs)
         .With("result", Text, (pending, _) => StateRow.ResultOf(pending.Entry.After))
+        .With("requests_changes", NpgsqlDbType.Boolean, (pending, _) => StateRow.RequestsChanges(pending.Entry.After))
         .With("comments", Text, (pending, _) => pending.State!.Comments)
         .With("remarks", Text, (pending, _) => pending.State!.Remarks);
 

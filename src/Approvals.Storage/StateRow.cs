@@ -68,6 +68,10 @@ internal sealed record StateRow
     public static string? ResultOf(Approval approval) =>
         approval is Approval.Decided { CurrentResult: { } result } ? EnumNames.Of(result.Outcome) : null;
 
+    /// <summary>The column <c>requests_changes</c>, which is true or null.</summary>
+    public static bool? RequestsChanges(Approval approval) =>
+        approval is Approval.Decided decided && decided.Decision.RequestsChanges() ? true : null;
+
     /// <param name="comments">The text from the database; null when there is none or it was not read.</param>
     /// <param name="remarks">The text from the database; null when there is none or it was not read.</param>
     /// <exception cref="UnreadableApprovalException">This version of the service does not understand the state.</exception>

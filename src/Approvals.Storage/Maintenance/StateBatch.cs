@@ -23,8 +23,8 @@ internal sealed record StateBatch(
     /// <summary>The stored state of each request at the time of the comparison.</summary>
     private IReadOnlyList<ComparedState> States { get; init; } = [];
 
-    /// <summary>The erased requests whose column <c>result</c> differs from their stored state, with the correct value.</summary>
-    private Dictionary<Guid, string?> ErasedResults { get; init; } = [];
+    /// <summary>The erased requests whose result columns differ from their stored state, with the correct values.</summary>
+    private Dictionary<Guid, ResultColumns> ErasedResults { get; init; } = [];
 
     /// <summary>The requests that need a write.</summary>
     public Guid[] Suspects => [.. Different.Select(found => found.Key.Entry.Id).Concat(Faults.Keys).Concat(ErasedResults.Keys)];
@@ -36,7 +36,8 @@ internal sealed record StateBatch(
     {
         var found = await connection.QueryAsync(
             $"""
-            SELECT id, version, head_hash, state, octet_length(request), result, CASE WHEN title = '{Eraser.Placeholder}' THEN request END
+            SELECT id, version, head_hash, state, octet_length(request), CASE WHEN title = '{Eraser.Placeholder}' THEN request END,
+              result, requests_changes
             FROM approval_requests
             WHERE {condition} ORDER BY id LIMIT {MaxRequests} {dialect.Lock(lockClause)}
             """,
@@ -72,10 +73,11 @@ internal sealed record StateBatch(
     public async Task WriteAsync(DbConnection connection, SqlDialect dialect, CancellationToken cancellationToken)
     {
         await ReadModelTables.WithoutWords(dialect).WriteAsync(connection, Different, cancellationToken);
-        foreach (var (id, result) in ErasedResults)
+        foreach (var (id, (result, requestsChanges)) in ErasedResults)
         {
             await connection.ExecuteAsync(
-                "UPDATE approval_requests SET result = @result WHERE id = @id", new { id, result }, cancellationToken);
+                "UPDATE approval_requests SET result = @result, requests_changes = @requestsChanges WHERE id = @id",
+                new { id, result, requestsChanges }, cancellationToken);
         }
 
         await OutdatedRequests.RemoveAsync(connection, dialect, [.. Ids], cancellationToken);
@@ -114,14 +116,17 @@ internal sealed record StateBatch(
         return taken;
     }
 
-    private static Dictionary<Guid, string?> FindErasedResults(IEnumerable<Stored> requests)
+    private static Dictionary<Guid, ResultColumns> FindErasedResults(IEnumerable<Stored> requests)
     {
-        var results = new Dictionary<Guid, string?>();
+        var results = new Dictionary<Guid, ResultColumns>();
         foreach (var request in requests.Where(request => request.ErasedRequest is not null))
         {
             var approval = StateRow.TryRestore(request.Id, request.ErasedRequest!, request.State);
-            if (approval is Approval.Decided { Erased: true } && StateRow.ResultOf(approval) != request.Result)
-                results[request.Id] = StateRow.ResultOf(approval);
+            if (approval is not Approval.Decided { Erased: true })
+                continue;
+            var correct = new ResultColumns(StateRow.ResultOf(approval), StateRow.RequestsChanges(approval));
+            if (correct != request.Result)
+                results[request.Id] = correct;
         }
 
         return results;
@@ -149,10 +154,14 @@ internal sealed record StateBatch(
 
     private sealed record ComparedState(Guid Id, string State);
 
+    private sealed record ResultColumns(string? Result, bool? RequestsChanges);
+
     /// <param name="ErasedRequest">The JSON of the request; null unless it has the title of an erased request.</param>
-    private sealed record Stored(Guid Id, (int Version, string Hash) Head, string State, int Bytes, string? Result, string? ErasedRequest)
+    private sealed record Stored(
+        Guid Id, (int Version, string Hash) Head, string State, int Bytes, string? ErasedRequest, ResultColumns Result)
     {
         public static Stored Read(DbDataReader row) => new(
-            row.GetGuid(0), (row.GetInt32(1), row.GetString(2)), row.GetString(3), row.GetInt32(4), row.TextOrNull(5), row.TextOrNull(6));
+            row.GetGuid(0), (row.GetInt32(1), row.GetString(2)), row.GetString(3), row.GetInt32(4), row.TextOrNull(5),
+            new ResultColumns(row.TextOrNull(6), row.IsDBNull(7) ? null : true));
     }
 }

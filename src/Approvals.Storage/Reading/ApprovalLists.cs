@@ -86,25 +86,13 @@ internal static class ApprovalLists
         if (filter.Status is { } status)
             conditions.And("r.status = @status", "status", EnumNames.Of(status));
         if (filter.RequestsChanges)
-            conditions.And($"r.status = 'rejected' AND {RequestsChanges(dialect.Sql)}");
+            conditions.And("r.status = 'rejected' AND r.requests_changes IS NOT NULL");
         if (filter.Result is { } result)
             conditions.And($"{HistoryIndexes.Result} = @result", "result", EnumNames.Of(result));
         if (filter.EffectiveStatus is { } effective)
             conditions.And(EffectiveStatusSql.Is(effective, dialect.Sql));
         if (filter.EffectiveStatus == EffectiveStatus.Revoked)
             conditions.AddSet(EffectiveStatusSql.RevokedIds(dialect.Sql));
-    }
-
-    /// <summary>
-    /// Only the state records a request for changes. The text search spares other rows from being parsed, and the JSON path excludes a vote
-    /// input of the same name. PostgreSQL cannot parse an escaped NUL character, which a suggested value can contain.
-    /// </summary>
-    private static string RequestsChanges(SqlDialect dialect)
-    {
-        var isSet = dialect.Either(
-            @"CAST(replace(r.state, '\u0000', '\u0020') AS json) -> 'decision' ->> 'changesRequested' = 'true'",
-            "r.state ->> '$.decision.changesRequested' = 1");
-        return $"""CASE WHEN r.state LIKE '%"changesRequested":true%' THEN {isSet} ELSE false END""";
     }
 
     private static ListBuilder Pending(

@@ -144,6 +144,22 @@ public abstract class StateRebuildContract : JournalContract
         (await Database.QueryAsync("SELECT result FROM approval_requests"))[0][0].ShouldBe("failed");
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Upgrade_stores_an_existing_request_for_changes_for_the_filter(bool isErased)
+    {
+        var rejection = (ApprovalCommand.CastVote)Some.Reject(Some.Bob) with { Changes = new() };
+        var approval = await ApplyAsync(await VotedAsync(), rejection);
+        if (isErased)
+            await ApplyAsync(approval, new ApprovalCommand.Erase(Some.Operator, "Requested"));
+        await UpgradeAfterAsync("SELECT 1");
+
+        await Services.FinishRebuildsAsync();
+
+        (await Database.QueryAsync("SELECT id FROM approval_requests WHERE requests_changes")).Count.ShouldBe(1);
+    }
+
     [Fact]
     public async Task Upgrade_does_not_write_a_request_that_is_up_to_date()
     {

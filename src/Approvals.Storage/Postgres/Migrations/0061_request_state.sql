@@ -34,3 +34,6 @@ CREATE TRIGGER approval_requests_outdated AFTER UPDATE OF version ON approval_re
 
 -- The outcome that the latest attempt has reported, or null. The comparison with the audit log fills it for the existing requests.
 ALTER TABLE approval_requests ADD COLUMN result text COLLATE "C";
+
+-- True if the request was rejected with a request for changes, or null. It is filled in the same way.
+ALTER TABLE approval_requests ADD COLUMN requests_changes boolean;

@@ -6,3 +6,4 @@ ALTER TABLE approval_requests DROP COLUMN written_version;
 DROP INDEX IF EXISTS approval_requests_result;
 DROP INDEX IF EXISTS approval_requests_unreported;
 ALTER TABLE approval_requests DROP COLUMN result;
+ALTER TABLE approval_requests DROP COLUMN requests_changes;

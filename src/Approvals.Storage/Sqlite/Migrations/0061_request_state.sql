@@ -27,3 +27,4 @@ BEGIN
 END;
 
 ALTER TABLE approval_requests ADD COLUMN result TEXT;
+ALTER TABLE approval_requests ADD COLUMN requests_changes INTEGER;
