@@ -21,7 +21,6 @@ internal sealed class InProcessServer(
     protected override void ConfigureWebHost(IWebHostBuilder builder)
     {
         builder.UseEnvironment(environment);
-        builder.UseUrls("http://127.0.0.1:0");
         foreach (var (key, value) in ServerSettings.Common.Concat(settings))
             builder.UseSetting(key, value);
         builder.ConfigureTestServices(services =>

@@ -17,7 +17,7 @@ public sealed class BrowserTestHost : IAsyncDisposable
         File.WriteAllText(ClockOffset, "0");
         (string, string)[] all =
         [
-            Testing.ServerSettings.HighTimeLimits, ("Testing:ClockOffsetFile", ClockOffset),
+            Testing.ServerSettings.HighTimeLimits, ("urls", "http://127.0.0.1:0"), ("Testing:ClockOffsetFile", ClockOffset),
             ("Database:Provider", connectionString is null ? "sqlite" : "postgres"),
             ("Database:ConnectionString", connectionString ?? PreparedDatabase.OnSqlite(directory)), .. settings,
         ];
