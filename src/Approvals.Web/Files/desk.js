@@ -340,10 +340,10 @@ function tally() {
 
 /** Reads the result of the last vote again when its request has changed. The vote may have become final, or have been undone. */
 export async function renewResult({ moved, everything }) {
-  const result = after()?.querySelector("[data-result][data-action]");
+  const result = after()?.querySelector("[data-result][data-done]");
   const id = result?.dataset.result;
   if (!result || !(everything || moved.get(id)?.version > Number(result.dataset.version))) return;
-  const { main: page } = await fetchNow(at(`/approvals/${id}?done=${result.dataset.action}`));
+  const { main: page } = await fetchNow(at(`/approvals/${id}?done=${result.dataset.done}`));
   // If the person is retracting the vote on this page, the response to that form updates the result.
   if (!result.isConnected || result.querySelector("[aria-busy=true]")) return;
   if (!page.querySelector("[data-result]")) {
