@@ -41,7 +41,21 @@ provide_postgres() {
   if [ ! -e "$APPROVALS_POSTGRES_BIN/psql" ] && [ -e "$installed/psql" ]; then ln -sf "$installed"/* "$APPROVALS_POSTGRES_BIN"; fi
 }
 
-provide_python() { python3 -c 'import unittest' 2>/dev/null || unpack_packages python3; }
+debian_modules="$debian/usr/lib/python3/dist-packages"
+
+find_debian_python() { if [ -x /usr/bin/python3 ]; then echo /usr/bin/python3; else echo "$debian/usr/bin/python3"; fi; }
+
+# Runs a module of Debian's Python, installed or unpacked. Another Python on the PATH would not have Debian's modules.
+debian_python() { PYTHONPATH="$debian_modules" "$(find_debian_python)" -B -m "$@"; }
+
+# The Python client's tests verify receipts, which needs cryptography. Debian's build of it works only with Debian's Python.
+provide_python() {
+  python3 -c 'import unittest' 2>/dev/null || unpack_packages python3
+  if python3 -c 'import cryptography' 2>/dev/null; then return; fi
+  debian_python cryptography.exceptions 2>/dev/null || unpack_packages python3-cryptography
+  APPROVALS_PYTHON=$(find_debian_python)
+  export APPROVALS_PYTHON APPROVALS_PYTHON_MODULES="$debian_modules"
+}
 
 node_version=26
 

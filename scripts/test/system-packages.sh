@@ -4,6 +4,7 @@
 set -euo pipefail
 
 gate=(postgresql strace chromium chromium-headless-shell iproute2 iptables haproxy curl jq procps git python3-{setuptools,wheel,venv,yaml})
+gate+=(python3-cryptography)
 system=("${gate[@]}" postfix nginx apache2 libapache2-mod-auth-openidc prometheus systemd openssl socat pgbouncer)
 system+=(python3-{aiosmtpd,pip})
 case "${1:-}" in

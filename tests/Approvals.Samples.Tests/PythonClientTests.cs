@@ -56,8 +56,11 @@ public sealed class PythonClientTests(LiveService service)
 
     private static async Task RunTestsAsync(LiveService server, params string[] arguments)
     {
+        // ./test sets these variables if the Python on the PATH lacks cryptography.
+        var python = Environment.GetEnvironmentVariable("APPROVALS_PYTHON") ?? "python3";
+        var path = Environment.GetEnvironmentVariable("APPROVALS_PYTHON_MODULES") is { } modules ? $"src:{modules}" : "src";
         await using var tests = Sample.StartIn(
-            Client, server, "python3", ["-m", "unittest", .. arguments], [("PYTHONPATH", "src"), .. UserTokens()]);
+            Client, server, python, ["-m", "unittest", .. arguments], [("PYTHONPATH", path), .. UserTokens()]);
         (await tests.ExitAsync(within: TimeSpan.FromMinutes(5))).ShouldBe(0, tests.Output);
         tests.Output.ShouldMatch(@"Ran [1-9]\d* tests in [\d.]+s\n\nOK\n", "some were skipped");
     }

@@ -1,3 +1,5 @@
+import subprocess
+import sys
 import unittest
 
 from approvals._es256 import verify
@@ -13,6 +15,15 @@ R = "EFD48B2AACB6A8FD1140DD9CD45E81D69D2C877B56AAF991C34D0EA84EAF3716"
 S = "F7CB1C942D657C41D436C7A1B6E29F65F3E900DBB9AFF4064DC4AB2F843ACDA8"
 SIGNATURE = bytes.fromhex(R + S)
 ORDER = 0xFFFFFFFF00000000FFFFFFFFFFFFFFFFBCE6FAADA7179E84F3B9CAC2FC632551
+
+# None in sys.modules makes the import fail, as if the package were missing.
+WITHOUT_EXTRA = """
+import sys
+sys.modules["cryptography"] = None
+from approvals import Receipt
+keys = '{"keys": [{"crv": "P-256", "x": "", "y": ""}]}'
+Receipt.verify("eyJhbGciOiJFUzI1NiJ9.e30.", keys)
+"""
 
 
 class Es256(unittest.TestCase):
@@ -37,3 +48,14 @@ class Es256(unittest.TestCase):
         ]
         for case in forged:
             self.assertFalse(verify(*case))
+
+    def test_error_names_the_missing_extra(self) -> None:
+        run = subprocess.run(
+            [sys.executable, "-c", WITHOUT_EXTRA],
+            capture_output=True,
+            text=True,
+        )
+        self.assertRegex(
+            run.stderr.splitlines()[-1],
+            r"^ImportError: Receipt.verify .* approvals-client\[receipts\]",
+        )

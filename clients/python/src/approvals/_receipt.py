@@ -52,8 +52,9 @@ class Receipt(JsonObject):
     def verify(receipt: str, key_set: str) -> "Receipt":
         """Checks the signature of `client.receipt(id)`.
 
-        Take the keys, `client.key_set()`, from the service itself: whoever
-        supplies them can forge receipts.
+        Take the keys, `client.key_set()`, from the service itself, because
+        anyone who supplies them can forge receipts. Raises `ImportError`
+        unless the extra `approvals-client[receipts]` is installed.
         """
         parts = receipt.strip().split(".")
         if len(parts) != 3:
