@@ -8,6 +8,7 @@ import json
 import re
 import sys
 from pathlib import Path
+from urllib.parse import quote
 
 from runtime_packs import runtime_packs
 
@@ -40,6 +41,26 @@ def fonts() -> list[dict[str, object]]:
         }
         for font in listed
     ]
+
+
+def bundled_npm_packages() -> list[dict[str, object]]:
+    """The packages in the npm archive, which contains their license files."""
+    lock = source / "clients" / "typescript" / "package-lock.json"
+    bundled: list[dict[str, object]] = []
+    for path, package in json.loads(lock.read_text())["packages"].items():
+        if not package.get("inBundle"):
+            continue
+        name = path.rsplit("node_modules/", 1)[1]
+        purl = f"pkg:npm/{quote(name)}@{package['version']}"
+        bundled.append({
+            "type": "library",
+            "bom-ref": purl,
+            "name": name,
+            "version": package["version"],
+            "purl": purl,
+            "licenses": [{"expression": package["license"]}],
+        })
+    return bundled
 
 
 def licence(component: dict) -> str:
@@ -82,7 +103,7 @@ components = sorted(components.values(), key=lambda component: component["name"]
 for component in components:
     if not component.get("licenses"):
         component["licenses"] = [{"license": {"name": "See THIRD-PARTY-NOTICES.txt"}}]
-bom["components"] = components + fonts()
+bom["components"] = components + fonts() + bundled_npm_packages()
 # Both programs have the name of the product there, so what they need is joined.
 needs = {}
 for dependency in (dependency for part in boms for dependency in part["dependencies"]):

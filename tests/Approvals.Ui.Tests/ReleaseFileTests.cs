@@ -108,6 +108,7 @@ public sealed class ReleaseFileTests(SqliteTestSite site) : IDisposable
 
         shipped.ShouldContain(package => package.StartsWith("Microsoft.NETCore.App.Runtime", StringComparison.Ordinal));
         shipped.Except(listed, StringComparer.Ordinal).ShouldBeEmpty();
+        listed.ShouldContain(package => package.StartsWith("@noble/hashes ", StringComparison.Ordinal), "the npm package bundles it");
         shipped.Where(package => !notices.Contains($"\n{package}: ", StringComparison.Ordinal)).ShouldBeEmpty();
     }
 

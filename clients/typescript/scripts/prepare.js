@@ -6,5 +6,6 @@ import { existsSync } from "node:fs";
 const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^npm_config_(global|location|prefix|local_prefix|omit|save.*)$/i.test(name)));
 const run = (command) => execSync(command, { env, stdio: "inherit" });
 
-if (!existsSync("node_modules/typescript")) run("npm ci --include=dev --ignore-scripts");
+const isInstalled = existsSync("node_modules/typescript") && existsSync("node_modules/@noble/hashes");
+if (!isInstalled) run("npm ci --include=dev --ignore-scripts");
 run("npm run build");

@@ -241,7 +241,7 @@ export class Exchange {
 
 /** A random key. `crypto.randomUUID` is absent in pages that came over http. */
 export function newKey(): string {
-  return Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
+  return crypto.getRandomValues(new Uint8Array(16)).toHex();
 }
 
 /** Deno and Bun also report a version of Node.js. */

@@ -108,8 +108,8 @@ export class Receipt {
 /** Accepts only the one canonical text of the bytes, because otherwise several different texts would be the same receipt. */
 function bytes(part: string): Uint8Array<ArrayBuffer> {
   try {
-    const binary = atob(part.replaceAll("-", "+").replaceAll("_", "/"));
-    if (btoa(binary).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "") === part) return Uint8Array.from(binary, (character) => character.charCodeAt(0));
+    const decoded = Uint8Array.fromBase64(part, { alphabet: "base64url" });
+    if (decoded.toBase64({ alphabet: "base64url", omitPadding: true }) === part) return decoded;
   } catch {
     // Refused below.
   }

@@ -64,7 +64,7 @@ export class Stops<T> {
 
 /** Messages may contain files as bytes, which JSON would make an object of. Everything that takes them also takes base64. */
 function withoutBytes(_: string, value: unknown): unknown {
-  return value instanceof Uint8Array ? btoa(Array.from(value, (byte) => String.fromCharCode(byte)).join("")) : value;
+  return value instanceof Uint8Array ? value.toBase64() : value;
 }
 
 function fileStore(path: string): RunStore {

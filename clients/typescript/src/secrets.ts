@@ -1,5 +1,5 @@
 import { isRecord } from "./canonical-json.js";
-import { sha256Of } from "./sha256.js";
+import { hmacSha256 } from "./sha256.js";
 import { maskUrlPasswords } from "./url-passwords.js";
 
 const shortestVariable = 8;
@@ -99,7 +99,7 @@ export class Secrets {
   private marker(name: string, secret: string): string {
     const source = (this.variables.get(secret) ?? name).replace(/^-+/, "");
     const label = source.replace(/[^A-Za-z0-9_.-]/g, "_").slice(-longestName);
-    return `[(sensitive):${label}:${hmac(this.key, secret).slice(0, 16)}]`;
+    return `[(sensitive):${label}:${hmacSha256(this.key, secret).slice(0, 16)}]`;
   }
 }
 
@@ -129,15 +129,4 @@ function nameOfItem(items: unknown[], index: number, name: string): string {
   const previous = items[index - 1];
   if (typeof previous === "string" && /^-[\w.-]+$/.test(previous)) return /^-[a-z]{0,5}[ce]$/.test(previous) ? "script" : previous;
   return index > 0 && codeName.test(name) ? "" : name;
-}
-
-/** HMAC-SHA-256 (RFC 2104), in hex. */
-function hmac(key: string, text: string): string {
-  const encoder = new TextEncoder();
-  const digest = (bytes: Uint8Array) => Uint8Array.from(sha256Of(bytes).match(/../g)!, (pair) => parseInt(pair, 16));
-  const given = encoder.encode(key);
-  const block = new Uint8Array(64);
-  block.set(given.length > block.length ? digest(given) : given);
-  const padded = (pad: number, rest: Uint8Array) => Uint8Array.from([...block.map((byte) => byte ^ pad), ...rest]);
-  return sha256Of(padded(0x5c, digest(padded(0x36, encoder.encode(text)))));
 }

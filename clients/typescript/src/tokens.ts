@@ -185,8 +185,8 @@ function tokenIn(text: string): string | undefined {
 /** Uses only the token's own times, so that a wrong local clock has no effect. */
 function lifetimeOf(token: string): number {
   try {
-    const payload = (token.split(".")[1] ?? "").replaceAll("-", "+").replaceAll("_", "/");
-    const { exp, iat } = JSON.parse(atob(payload)) as { exp: number; iat: number };
+    const payload = Uint8Array.fromBase64(token.split(".")[1] ?? "", { alphabet: "base64url" });
+    const { exp, iat } = JSON.parse(new TextDecoder().decode(payload)) as { exp: number; iat: number };
     return (exp - iat) * 1_000 || assumedLifetimeMs;
   } catch {
     return assumedLifetimeMs;
