@@ -87,15 +87,16 @@ public sealed class RequestFileInputTests : IDisposable
     }
 
     [Theory]
-    [InlineData("89504E470D0A1A0A0000000D49484452", "is binary data, not text")]
-    [InlineData("610000000000000000006200", "is binary data, not text")]
-    [InlineData("EFBBBF610062", "is binary data, not text")]
-    [InlineData("FFFE000061000000", "It appears to be UTF-32")]
-    [InlineData("FFFE610000D8", "It appears to be malformed UTF-16")]
-    [InlineData("610062000A00", "It appears to be UTF-16")]
-    [InlineData("4DFC6C6C6572", "It appears to be Windows-1252")]
-    public async Task File_that_is_not_text_is_refused(string hex, string cause)
+    [InlineData("89504E470D0A1A0A0000000D49484452")] // PNG
+    [InlineData("610000000000000000006200")] // Binary data that is valid UTF-8
+    [InlineData("EFBBBF610062")] // NUL after a byte order mark
+    [InlineData("FFFE000061000000")] // UTF-32
+    [InlineData("FFFE610000D8")] // UTF-16 with a lone surrogate
+    [InlineData("610062000A00")] // UTF-16 without a byte order mark
+    [InlineData("4DFC6C6C6572")] // Windows-1252
+    public async Task File_that_is_not_text_is_refused(string hex)
     {
+        const string cause = "is not valid UTF-8 text. Save it as UTF-8";
         var file = Save(Convert.FromHexString(hex));
         (await FailsAsync(cause, "--context", "data=@" + file)).ShouldStartWith(file);
         await FailsAsync(cause, "--description-file", file);

@@ -48,13 +48,13 @@ public sealed class RequestTests : IDisposable
     }
 
     [Theory]
-    [InlineData("utf-8", true, "")]
-    [InlineData("utf-8", false, "")]
-    [InlineData("utf-16", true, "")]
-    [InlineData("utf-16BE", true, "")]
-    [InlineData("utf-16", false, "It appears to be UTF-16")]
-    [InlineData("latin1", false, "It appears to be Windows-1252")]
-    public async Task File_is_UTF_8_or_has_a_byte_order_mark_in_every_command_that_reads_one(string name, bool isMarked, string fault)
+    [InlineData("utf-8", true, true)]
+    [InlineData("utf-8", false, true)]
+    [InlineData("utf-16", true, true)]
+    [InlineData("utf-16BE", true, true)]
+    [InlineData("utf-16", false, false)]
+    [InlineData("latin1", false, false)]
+    public async Task File_is_UTF_8_or_has_a_byte_order_mark_in_every_command_that_reads_one(string name, bool isMarked, bool isRead)
     {
         var (file, encoding) = (Path.Combine(folder.FullName, name + ".json"), Encoding.GetEncoding(name));
         await System.IO.File.WriteAllBytesAsync(file, [.. isMarked ? encoding.GetPreamble() : [], .. encoding.GetBytes("""{"title":"Müller löschen"}""")]);
@@ -69,11 +69,11 @@ public sealed class RequestTests : IDisposable
             var service = new FakeService().On(Create, FakeService.Approval()).On("POST /api/templates/preview", """{"template":"approval-requested","channel":"email","parts":{"subject":"Deploy"}}""")
                 .On("GET /.well-known/jwks.json", """{"keys":[]}""");
             var run = await Run.Async(service, command);
-            if (fault.Length > 0)
-                (run.Exit, run.Error).ShouldBe((2, $"{file} is not UTF-8. {fault}. Save it as UTF-8 and try again.\n"), string.Join(' ', command));
+            if (!isRead)
+                (run.Exit, run.Error).ShouldBe((2, $"{file} is not valid UTF-8 text. Save it as UTF-8 and try again.\n"), string.Join(' ', command));
             else
                 run.Error.ShouldNotContain("UTF-8");
-            if (fault.Length == 0 && command[0] == "request")
+            if (isRead && command[0] == "request")
                 Regex.Unescape(service.Calls.ShouldHaveSingleItem().Body).ShouldContain("Müller löschen");
         }
     }

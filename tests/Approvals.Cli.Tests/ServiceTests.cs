@@ -129,7 +129,7 @@ public sealed partial class ServiceTests(RealService service) : IClassFixture<Re
     public async Task Standard_input_is_UTF_8_too()
     {
         var run = await AsAsync(Requester, """printf '{"customer":"M\374ller"}' | approvals request --title 'Deploy 4721' --context @-""");
-        (run.Exit, run.Error).ShouldBe((2, "Standard input is not UTF-8. It appears to be Windows-1252. Save it as UTF-8 and try again.\n"));
+        (run.Exit, run.Error).ShouldBe((2, "Standard input is not valid UTF-8 text. Save it as UTF-8 and try again.\n"));
         run = await AsAsync(Requester, """printf '{"customer":"M\303\274ller"}' | approvals request --title 'Deploy 4721' --context @- -o json""");
         JsonNode.Parse(run.Output)!["context"]!["customer"]!.GetValue<string>().ShouldBe("Müller");
     }

@@ -42,8 +42,7 @@ internal static class SettingsFile
             var length = file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
             if (length > MaxBytes)
                 throw new ConfigurationException([$"{path} is larger than 1 MiB, which is the limit for a settings file."]);
-            var text = TextFile.Read(new MemoryStream(bytes, 0, length), path);
-            return text.Contains('\0', StringComparison.Ordinal) ? throw new ConfigurationException([$"{path} is not a UTF-8 text file. Save the file with UTF-8 encoding."]) : text;
+            return TextFile.Read(new MemoryStream(bytes, 0, length), path);
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or ArgumentException)
         {

@@ -35,6 +35,6 @@ public sealed class RunPictureTests(RealService service) : IClassFixture<RealSer
     {
         var run = await scripts.RunAsync($"{Attach} -- {command}");
         run.Exit.ShouldBe(2);
-        run.Error.ShouldContain("plot.png is binary data");
+        run.Error.ShouldContain("plot.png is not valid UTF-8 text");
     }
 }

@@ -88,6 +88,15 @@ public sealed class SourcesTests : IDisposable
         Build()["Channels:Email:FromName"].ShouldBe("Müller", "an editor that saves UTF-16 with a byte order mark");
     }
 
+    [Theory]
+    [InlineData("610062000A00")] // UTF-16 without a byte order mark
+    [InlineData("FFFE610000D8")] // UTF-16 with a lone surrogate
+    public void Invalid_UTF_16_is_refused_instead_of_misread(string hex)
+    {
+        using var content = new MemoryStream(Convert.FromHexString(hex));
+        Should.Throw<IOException>(() => TextFile.Read(content, "secret")).Message.ShouldStartWith("secret is not valid UTF-8");
+    }
+
     [Fact]
     public void File_with_the_mark_of_UTF_8_is_read_as_strictly_as_without()
     {
