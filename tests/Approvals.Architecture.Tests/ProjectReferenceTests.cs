@@ -68,7 +68,7 @@ public sealed class ProjectReferenceTests
             ]);
 
     [Theory]
-    [InlineData("Approvals.Common", "")]
+    [InlineData("Approvals.Common", "F23.StringSimilarity")]
     [InlineData("Approvals.Domain", "NodaTime")]
     [InlineData("Approvals.Facts", "CsvHelper DiffPlex YamlDotNet")]
     public void Pure_project_uses_only_its_parsers_and_does_no_input_or_output(string project, string parsers)

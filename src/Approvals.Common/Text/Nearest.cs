@@ -1,3 +1,5 @@
+using F23.StringSimilarity;
+
 namespace Approvals.Common.Text;
 
 /// <summary>Finds the known name that is most similar to a misspelt name.</summary>
@@ -30,24 +32,5 @@ public static class Nearest
         word.StartsWith(name, StringComparison.OrdinalIgnoreCase) || word.EndsWith(name, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>The number of letters to add, remove, replace or swap with their neighbour.</summary>
-    public static int Distance(string a, string b)
-    {
-        var rows = new int[a.Length + 1, b.Length + 1];
-        for (var i = 0; i <= a.Length; i++)
-            rows[i, 0] = i;
-        for (var j = 0; j <= b.Length; j++)
-            rows[0, j] = j;
-        for (var i = 1; i <= a.Length; i++)
-        {
-            for (var j = 1; j <= b.Length; j++)
-            {
-                var least = Math.Min(Math.Min(rows[i - 1, j], rows[i, j - 1]) + 1, rows[i - 1, j - 1] + (a[i - 1] == b[j - 1] ? 0 : 1));
-                if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1])
-                    least = Math.Min(least, rows[i - 2, j - 2] + 1);
-                rows[i, j] = least;
-            }
-        }
-
-        return rows[a.Length, b.Length];
-    }
+    public static int Distance(string a, string b) => (int)new OptimalStringAlignment().Distance(a, b);
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using System.Text.Unicode;
+using System.Web;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Search;
@@ -159,26 +160,6 @@ public static class PercentEncoding
     /// True when the percent-encoded bytes are UTF-8. The framework leaves other bytes as they were written, as if the caller had meant the percent
     /// sign itself. A percent sign without two hexadecimal digits after it stands for itself.
     /// </summary>
-    public static bool IsUtf8(string query)
-    {
-        if (!query.Contains('%', StringComparison.Ordinal))
-            return true;
-        var bytes = new byte[query.Length];
-        var length = 0;
-        for (var i = 0; i < query.Length; i++)
-        {
-            if (query[i] == '%' && i + 2 < query.Length && byte.TryParse(query.AsSpan(i + 1, 2), NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var escaped))
-            {
-                bytes[length++] = escaped;
-                i += 2;
-            }
-            else
-            {
-                // An unescaped character is already text. It ends a sequence of bytes, as any letter does.
-                bytes[length++] = (byte)'.';
-            }
-        }
-
-        return Utf8.IsValid(bytes.AsSpan(0, length));
-    }
+    public static bool IsUtf8(string query) =>
+        !query.Contains('%', StringComparison.Ordinal) || Utf8.IsValid(HttpUtility.UrlDecodeToBytes(query));
 }
