@@ -2,7 +2,6 @@ using System.Runtime.InteropServices;
 using Approvals.Cli;
 using Approvals.Cli.Output;
 using Approvals.Cli.Running;
-using Approvals.Cli.Tls;
 using Approvals.Client.Transport;
 
 _ = ParentProcess.Id;
@@ -22,7 +21,7 @@ if (exitCode == ExitCodes.Interrupted && endsBySignal)
     Signals.ExitWithInterrupt();
 return exitCode;
 
-static ConnectionResetHandler NewHandler() => new(ServerCertificates.Configure(Connections.NewHandler()));
+static ConnectionResetHandler NewHandler() => new(Connections.NewHandler());
 
 void Stop(PosixSignalContext signal)
 {

@@ -22,7 +22,7 @@ internal sealed class InvalidCertificateException(string message, IReadOnlyList<
     }
 
     /// <param name="sender">The first argument of the validation callback.</param>
-    public static InvalidCertificateException Of(object sender, X509Chain? chain, SslPolicyErrors errors)
+    private static InvalidCertificateException Of(object sender, X509Chain? chain, SslPolicyErrors errors)
     {
         var faults = (chain?.ChainStatus ?? []).Aggregate(X509ChainStatusFlags.NoError, (all, fault) => all | fault.Status);
         var otherErrors = errors & ~SslPolicyErrors.RemoteCertificateChainErrors;

@@ -1,5 +1,5 @@
 using System.CommandLine.Parsing;
-using Approvals.Cli.Tls;
+using Approvals.Client;
 using Approvals.Client.Transport;
 using ModelContextProtocol.Client;
 using ModelContextProtocol.Protocol;
@@ -49,9 +49,12 @@ internal static class OtherServer
     private static async Task<ITransport> ConnectAsync(Uri address, string? token, TextWriter error, CancellationToken cancellationToken)
     {
         // A call may take long, and an approved one goes to this address and to no other.
-        var connections = ServerCertificates.NewHandler();
-        connections.ConnectTimeout = ConnectTimeout;
-        connections.AllowAutoRedirect = false;
+        var connections = new SocketsHttpHandler
+        {
+            ConnectTimeout = ConnectTimeout,
+            AllowAutoRedirect = false,
+            SslOptions = { RemoteCertificateValidationCallback = InvalidCertificateException.Validate },
+        };
         var http = new HttpClient(new ConnectionResetHandler(connections)) { Timeout = Timeout.InfiniteTimeSpan };
         var options = new HttpClientTransportOptions
         {
