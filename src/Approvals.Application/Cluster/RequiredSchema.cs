@@ -1,6 +1,7 @@
 using Approvals.Application.AdminLog;
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.NamedPolicies.Fields;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Application.Cluster;
@@ -15,13 +16,16 @@ public static class RequiredSchema
         _ => null,
     };
 
-    /// <summary>For new versions of policies. The previous release would ignore an environment, and let its deployments overlap.</summary>
+    /// <summary>For new versions of policies. Each field declares whether the previous release can ignore it.</summary>
     /// <returns>Null if the previous release can enforce all of them.</returns>
     public static SchemaRequirement? Of(IEnumerable<NamedPolicy> policies, AdminCall call)
     {
-        if (!policies.Any(policy => policy is { IsDeleted: false, Document.Environment: not null }))
+        if (!policies.Any(policy => !policy.IsDeleted && ExcludesPreviousRelease(policy.Document)))
             return null;
         // A trial only leads to a proposal, which may be rejected.
         return call.IsTrial ? SchemaRequirement.NoOlderNodeRunning : SchemaRequirement.NoOlderNodeAgain;
     }
+
+    private static bool ExcludesPreviousRelease(PolicyDocument policy) =>
+        PolicyFieldCatalog.Fields.Any(field => field.ExcludesPreviousRelease?.Invoke(policy) == true);
 }

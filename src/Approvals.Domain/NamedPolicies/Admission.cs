@@ -161,7 +161,7 @@ public sealed record Admission
             hasOwnHighlights: policy.Document.Highlights is null, counted with { Facts = facts }, policy.Document.Environment);
         if (request is null)
             return new Admission { Errors = faults };
-        if (FormEnforcement.ErrorsIn(policy.Document, request.Context) is { Count: > 0 } invalid)
+        if (PolicyTerms.ErrorsIn(policy.Document, request) is { Count: > 0 } invalid)
             return new Admission { Errors = invalid };
         if (DeploymentRules.RefusalOf(request.Deployment, policy) is { } otherService)
             return Refuse(caller, otherService.Detail, otherService.Errors!);

@@ -4,7 +4,9 @@ using Approvals.Domain.Requests;
 
 namespace Approvals.Domain.NamedPolicies;
 
-/// <summary>A named policy as an operator writes it: the terms that its requests get, and who they are for. Nothing is checked yet.</summary>
+/// <summary>
+/// A named policy as an operator writes it, before validation. <see cref="Fields.PolicyFieldCatalog"/> declares how each field behaves.
+/// </summary>
 public sealed record PolicyDocument : RequestTerms
 {
     /// <summary>Says where it comes from when it is read. It is ignored when it is written, and so are the next three.</summary>

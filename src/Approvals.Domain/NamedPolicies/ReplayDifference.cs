@@ -2,6 +2,7 @@ using System.Globalization;
 using Approvals.Common.Text;
 using Approvals.Domain.Conditions;
 using Approvals.Domain.Creation;
+using Approvals.Domain.NamedPolicies.Fields;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -17,13 +18,6 @@ public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset Crea
 {
     private const int MaxStagesText = 300;
 
-    /// <summary>The fields whose effect follows from a request alone. Other fields depend on what people would have done.</summary>
-    private static readonly string[] Simulated =
-    [
-        "approvers", "requireMinApprovers", "stages", "autoApprove", "autoReject", "requireInitiator", "enforceForm", "examples",
-        "timeZone", "services", "promoteFrom",
-    ];
-
     /// <summary>The name to show to people. The caller of <see cref="Of"/> adds it.</summary>
     public string? DisplayName { get; init; }
 
@@ -34,7 +28,8 @@ public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset Crea
     /// <param name="draft">A policy that <see cref="PolicyValidator"/> has accepted.</param>
     public static IReadOnlyList<string> NotSimulatedChanges(PolicyDocument? current, PolicyDocument draft)
     {
-        List<string> fields = [.. PolicyComparison.ChangedFields(current, draft).Except(Simulated, StringComparer.Ordinal)];
+        var simulated = PolicyFieldCatalog.Fields.Where(field => field.IsSimulated).Select(field => field.Name);
+        List<string> fields = [.. PolicyComparison.ChangedFields(current, draft).Except(simulated, StringComparer.Ordinal)];
         // A request records membership only for the groups that its policy asked about.
         var recorded = (current?.GroupConditions() ?? []).SelectMany(FactOperands.PrincipalsIn);
         if (draft.GroupConditions().SelectMany(FactOperands.PrincipalsIn).Except(recorded).Any())
@@ -80,7 +75,7 @@ public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset Crea
             request = request with { Deployment = ReplayedDeployment.Of(original, draft), Promotion = promotion };
         }
 
-        var refusal = request is null ? errors.First().Value[0] : RefusalOf(request, starters, draft, minimum);
+        var refusal = request is null ? errors.First().Value[0] : RefusalOf(original, request, starters, draft, minimum);
         var difference = refusal is null
             ? CompareWithGroup(past, minimum.Restrict(PolicyTerms.Restrict(draft, request!)))
             : (ReplayChange.Refuses, $"refused: {refusal}");
@@ -144,9 +139,11 @@ public sealed record ReplayDifference(Guid Id, string Title, DateTimeOffset Crea
     private static bool WasRefusedByPeople(Approval past) =>
         past is Approval.Decided { Decision: { Outcome: Outcome.Rejected, Cause: Cause.Votes or Cause.Override or Cause.Unreachable } } or Approval.Decided { Revocation: not null };
 
-    private static string? RefusalOf(ApprovalRequest request, Starters starters, PolicyDocument draft, MinimumPolicy minimum)
+    private static string? RefusalOf(
+        ApprovalRequest original, ApprovalRequest request, Starters starters, PolicyDocument draft, MinimumPolicy minimum)
     {
-        if (FormEnforcement.ErrorsIn(draft, request.Context).FirstOrDefault() is ({ } field, var faults))
+        // Only the original has everything that the requester sent.
+        if (PolicyTerms.ErrorsIn(draft, original).FirstOrDefault() is ({ } field, var faults))
             return $"{field}: {faults[0]}";
         if (request.Deployment is { Service: var service } && draft.Services is { } accepted && !DeploymentNames.Matches(accepted, service))
             return $"The policy does not accept the service {service}.";

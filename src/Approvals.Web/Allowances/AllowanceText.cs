@@ -1,8 +1,8 @@
 using Approvals.Domain.Allowances;
+using Approvals.Domain.NamedPolicies.Fields;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Requests;
 using Approvals.Web.Components;
-using Approvals.Web.NamedPolicies;
 
 namespace Approvals.Web.Allowances;
 
@@ -12,7 +12,7 @@ internal static class AllowanceText
     public const string EndButton = "End allowance";
 
     /// <summary>The end of a sentence: "10 more like this for 2 h".</summary>
-    public static string More(AllowanceGrant allowance) => $"{allowance.Uses} more like this for {PolicyText.Duration(allowance.ForMs)}";
+    public static string More(AllowanceGrant allowance) => $"{allowance.Uses} more like this for {PolicyWords.Duration(allowance.ForMs)}";
 
     /// <summary>What a vote may allow; null if the policy offers nothing, or no other request can be like this one.</summary>
     public static AllowanceGrant? Offer(ApprovalRequest request) =>

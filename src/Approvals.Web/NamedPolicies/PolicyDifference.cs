@@ -2,6 +2,7 @@ using System.Text.Json;
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.NamedPolicies.Examples;
+using Approvals.Domain.NamedPolicies.Fields;
 using Approvals.Domain.Principals;
 using Approvals.Facts.Summary;
 using Approvals.Web.Components;
@@ -94,7 +95,7 @@ public sealed record PolicyDifference(string Field, Sentence Now, Sentence? Befo
         JsonValueKind.True => "yes",
         JsonValueKind.False => "no",
         JsonValueKind.String => value.GetString()!,
-        JsonValueKind.Number when field.EndsWith("Ms", StringComparison.Ordinal) => PolicyText.Duration(value.GetInt64()),
+        JsonValueKind.Number when field.EndsWith("Ms", StringComparison.Ordinal) => PolicyWords.Duration(value.GetInt64()),
         JsonValueKind.Array when ItemsOf(value) is { Count: > 0 } items => string.Join('\n', items),
         _ => value.GetRawText(),
     };

@@ -1,4 +1,5 @@
 using Approvals.Domain.Conditions;
+using Approvals.Domain.NamedPolicies.Fields;
 using Approvals.Domain.Policy;
 using Approvals.Facts.Summary;
 using Approvals.Web.Components;
@@ -21,7 +22,7 @@ internal sealed record RuleRow(Sentence Title, Stage Stage, Rule Rule)
 
     public Sentence? Fallback => Rule.Fallback is { } fallback ? Sentence.List(fallback, "or") : null;
 
-    public string? Time => Stage.TimeoutMs is { } timeout ? PolicyText.Duration(timeout) : null;
+    public string? Time => Stage.TimeoutMs is { } timeout ? PolicyWords.Duration(timeout) : null;
 
     /// <summary>One rule, or two plain rules, are easier to read as a sentence.</summary>
     public static bool NeedsTable(IReadOnlyList<Stage> stages)

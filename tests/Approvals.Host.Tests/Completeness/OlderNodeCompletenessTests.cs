@@ -17,25 +17,17 @@ namespace Approvals.Host.Tests.Completeness;
 
 /// <summary>
 /// Fails for a new command, event type, decision cause or policy field until someone decides what the previous release does with it.
-/// After a release, move the names in <see cref="Harmless"/> and <see cref="Guarded"/> to <see cref="PreviousRelease"/>.
+/// After a release, add the new names to <see cref="PreviousRelease"/>, and remove their decisions.
 /// </summary>
 public sealed class OlderNodeCompletenessTests
 {
     private const string Recipe = "Follow \"Guard against older nodes\" in CONTRIBUTING.md";
 
-    /// <summary>The additions that the previous release never sees or can safely ignore, each with the reason.</summary>
-    private static readonly Dictionary<string, string> Harmless = new(StringComparer.Ordinal)
-    {
-        ["examples.service"] = "An example only tests its policy, and decides no request.",
-    };
+    /// <summary>The commands and events that the previous release never sees or can safely ignore, each with the reason.</summary>
+    private static readonly Dictionary<string, string> Harmless = new(StringComparer.Ordinal);
 
-    /// <summary>For each other addition, or new use of a known name: the call without which it cannot occur.</summary>
-    private static readonly Dictionary<string, Func<IOlderVersions, Task>> Guarded = new(StringComparer.Ordinal)
-    {
-        ["environment"] = older => PutAsync(older, "'environment':'production'"),
-        ["services"] = older => PutAsync(older, "'environment':'production','services':['shop']"),
-        ["promoteFrom"] = older => PutAsync(older, "'environment':'production','promoteFrom':'staging'"),
-    };
+    /// <summary>For each other command or event, or new use of a known name: the call without which it cannot occur.</summary>
+    private static readonly Dictionary<string, Func<IOlderVersions, Task>> Guarded = new(StringComparer.Ordinal);
 
     private static IEnumerable<string> Commands =>
         typeof(ApprovalCommand).GetNestedTypes().Where(type => type.IsSubclassOf(typeof(ApprovalCommand))).Select(type => type.Name);
@@ -47,7 +39,21 @@ public sealed class OlderNodeCompletenessTests
     public void Every_new_event_and_cause_has_a_decision() => ShouldBeDecided(EventExamples.All.Keys, PreviousRelease.Events);
 
     [Fact]
-    public void Every_new_policy_field_has_a_decision() => ShouldBeDecided(PolicyExamples.Fields, PreviousRelease.PolicyFields);
+    public async Task Every_new_policy_field_is_guarded_or_harmless()
+    {
+        var added = PolicyExamples.Fields.Except(PreviousRelease.PolicyFields, StringComparer.Ordinal);
+
+        foreach (var field in added.Where(name => !PolicyExamples.Harmless.ContainsKey(name)))
+        {
+            await Should.ThrowAsync<OlderVersionException>(
+                () => PutAsync(new RunningOlderNode(), PolicyExamples.For(field).After),
+                $"The previous release ignores {field}. If that is safe, add it to PolicyExamples.Harmless. "
+                + "If not, give it ExcludesPreviousRelease in PolicyFieldCatalog.");
+        }
+
+        PreviousRelease.PolicyFields.Except(PolicyExamples.Fields, StringComparer.Ordinal)
+            .ShouldBeEmpty("The previous release can still send or store these.");
+    }
 
     [Fact]
     public async Task Guarded_call_is_refused_while_an_older_node_is_running()
@@ -87,12 +93,14 @@ public sealed class OlderNodeCompletenessTests
         RequiredSchema.Of([policies[0] with { IsDeleted = true }], call).ShouldBeNull();
     }
 
-    private static Task<PolicyPutResult> PutAsync(IOlderVersions older, string members, bool isDryRun = false)
+    private static Task<PolicyPutResult> PutAsync(IOlderVersions older, string members, bool isDryRun = false) =>
+        PutAsync(older, PolicyExample.Parse($"{{{members}}}"), isDryRun);
+
+    private static Task<PolicyPutResult> PutAsync(IOlderVersions older, PolicyDocument document, bool isDryRun = false)
     {
         var access = new MemoryAccessStore();
         var policies = new NamedPolicyService(
             new FakePolicies(access), access.NewCache(), new RequestDefaults(), new UnprotectedCalls(), older);
-        var document = PolicyExample.Parse($"{{{members}}}");
         return policies.PutAsync("deploy", document, PolicyExample.Requester, versions: null, isDryRun, CancellationToken.None);
     }
 

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.NamedPolicies.Fields;
 using Approvals.Domain.Requests;
 using Approvals.Host.Tests.Browser.Support;
 using Approvals.Http.Addresses;
@@ -20,6 +21,14 @@ namespace Approvals.Host.Tests.Completeness;
 public sealed class PolicyCompletenessTests
 {
     public static TheoryData<string> Fields => [.. PolicyExamples.Fields];
+
+    [Fact]
+    public void Every_field_is_declared_once()
+    {
+        var names = PolicyExamples.Fields.Select(path => path.Split('.')[0]).Distinct(StringComparer.Ordinal);
+
+        PolicyFieldCatalog.Fields.Select(field => field.Name).ShouldBe(names, ignoreOrder: true, "Declare it in PolicyFieldCatalog.");
+    }
 
     [Theory]
     [MemberData(nameof(Fields))]
@@ -44,7 +53,7 @@ public sealed class PolicyCompletenessTests
         var before = await RenderAsync<PolicyFacts>(nameof(PolicyFacts.Policy), PolicyExample.Named(example.Before));
         var after = await RenderAsync<PolicyFacts>(nameof(PolicyFacts.Policy), PolicyExample.Named(example.After));
 
-        after.ShouldNotBe(before, $"The policy page does not show {field}. Describe it in src/Approvals.Web/NamedPolicies/PolicyText.cs.");
+        after.ShouldNotBe(before, $"The policy page does not show {field}. Give it a Topic and Describe in PolicyFieldCatalog.");
     }
 
     [MatrixTheory(39)]
@@ -81,7 +90,7 @@ public sealed class PolicyCompletenessTests
         PolicyComparison.ChangedFields(example.Before, example.After).ShouldBe([name], $"A replay does not name {field} as changed.");
         (changed is not null).ShouldBe(
             example.Replay == ReplayDecision.Reported,
-            $"A replay does not treat {field} as PolicyExamples.cs says. Compare it in PolicyTerms.ChangedTerms.");
+            $"A replay does not treat {field} as PolicyExamples.cs says. Check IsSameInReplay and CheckRequest in PolicyFieldCatalog.");
         if (example.Replay == ReplayDecision.NotSimulated)
             ReplayDifference.NotSimulatedChanges(example.Before, example.After).ShouldBe([name], $"A replay claims to simulate {field}.");
     }

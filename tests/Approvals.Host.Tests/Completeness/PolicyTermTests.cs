@@ -24,7 +24,7 @@ public sealed class PolicyTermTests
         var before = JsonOf(PolicyExample.Admit(example.Before));
         var after = JsonOf(PolicyExample.Admit(example.After));
 
-        after.ShouldNotBe(before, $"Requests ignore {field} in their policy. Copy it in PolicyTerms.Apply.");
+        after.ShouldNotBe(before, $"Requests ignore {field} in their policy. Give it Apply in PolicyFieldCatalog.");
     }
 
     [Theory]
@@ -38,7 +38,7 @@ public sealed class PolicyTermTests
         var changed = Send(term, from: example.After, under: example.Before);
 
         repeated.Request.ShouldNotBeNull($"A requester cannot repeat {field}.");
-        var refusal = changed.Refusal.ShouldNotBeNull($"A requester can send another {field}. Compare it in PolicyTerms.Differences.");
+        var refusal = changed.Refusal.ShouldNotBeNull($"A requester can send another {field}. Give it Conflicts in PolicyFieldCatalog.");
         refusal.Code.ShouldBe(RefusalCode.PolicyViolation);
         refusal.Errors.ShouldNotBeNull().Keys.ShouldBe([term]);
     }

@@ -1,4 +1,5 @@
 using Approvals.Domain.Conditions;
+using Approvals.Domain.NamedPolicies.Fields;
 
 namespace Approvals.Domain.NamedPolicies.Checks;
 
@@ -54,7 +55,7 @@ internal sealed class ConstraintBuilder(NamedPolicy policy, IReadOnlyList<Condit
         var isReadable = leaf.IsOrdering() || leaf.Op is "eq" or "ne" or "in" || FactOperands.ComparesPrincipals(leaf);
         var points = isReadable && leaf.Value?.Text.Length <= MaxOperand ? scales.PointsOf(leaf).ToList() : [];
         if (points.Count == 0)
-            return Test(leaf, "eq", ScalePoint.True($"condition {PolicyTerms.TextOf(leaf)}"), result, orUnknown);
+            return Test(leaf, "eq", ScalePoint.True($"condition {ComparableText.Of(leaf)}"), result, orUnknown);
         var op = leaf.Op is "in" or "contains" ? "eq" : leaf.Op!;
         return Join(points.Select(point => Test(leaf, op, point, result, orUnknown)), needsAll: !result || points.Count == 1);
     }

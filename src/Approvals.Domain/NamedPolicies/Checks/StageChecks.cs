@@ -1,4 +1,5 @@
 using Approvals.Domain.Conditions;
+using Approvals.Domain.NamedPolicies.Fields;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -52,7 +53,7 @@ public static class StageChecks
         };
 
     private static bool HasMixedConditions(IReadOnlyList<Rule> rules) =>
-        rules.DistinctBy(rule => PolicyTerms.TextOf(rule.When), StringComparer.Ordinal).Skip(1).Any();
+        rules.DistinctBy(rule => ComparableText.Of(rule.When), StringComparer.Ordinal).Skip(1).Any();
 
     private static PolicyWarning AlternativeCanShrink(NamedPolicy policy, Stage stage, int index, int set) =>
         new(
