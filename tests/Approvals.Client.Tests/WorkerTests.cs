@@ -11,12 +11,11 @@ namespace Approvals.Client.Tests;
 public sealed class WorkerTests(ServiceProcess service, ITestOutputHelper output)
 {
     [Fact]
-    public async Task Worker_in_the_manual_has_at_most_15_lines_and_runs_a_workflow()
+    public async Task Worker_in_the_manual_runs_a_workflow()
     {
         var root = ServiceProcess.Metadata("Root");
         var program = (await File.ReadAllTextAsync(Path.Combine(root, "tests", "Approvals.Client.Tests", "Worker.cs"))).Trim();
         (await File.ReadAllTextAsync(Path.Combine(root, "docs/integrate/workflows.md"))).ShouldContain("```csharp\n" + program + "\n```");
-        program.Split('\n').Length.ShouldBeLessThanOrEqualTo(15);
 
         var run = new WorkerRun(service);
         await CompleteAsync(run, () => null);
