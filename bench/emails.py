@@ -13,7 +13,6 @@ from typing import Any
 
 from upgrade import Server, Sqlite, until
 
-DAYS = 20
 ENGINEERS = ["ann", "ben", "cy", "dee", "eli"]
 GROUPS = dict.fromkeys(ENGINEERS, "engineering") | {
     "farah": "finance", "gus": "finance", "hana": "leads"}
@@ -97,7 +96,7 @@ class Team:
             self.act("votes", name, request + "/approve", {})
 
 
-def work(team: Team, day: int) -> None:
+def work(team: Team, day: int, days: int) -> None:
     author, first, second, third = (
         ENGINEERS[(day + offset) % len(ENGINEERS)] for offset in range(4))
     team.approve(team.ask(author, "Deploy", engineering=1), first)
@@ -107,7 +106,7 @@ def work(team: Team, day: int) -> None:
         team.act("comments", third, release + "/comments", {"text": "Why?"})
     team.approve(release, second, "hana")
 
-    is_gus_away = day >= DAYS - 5
+    is_gus_away = day >= days - 5
     if is_gus_away:
         now = datetime.datetime.now(datetime.timezone.utc)
         week = datetime.timedelta(weeks=1)
@@ -118,13 +117,13 @@ def work(team: Team, day: int) -> None:
     team.approve(payment, "hana" if is_gus_away else "gus")
 
 
-def measure(team: Team) -> None:
+def measure(team: Team, days: int) -> None:
     for name in GROUPS:
         team.call(name, "GET", "/me")
     until(lambda: len(GROUPS) == len(team.database.column(
         "SELECT 1 FROM known_people WHERE person <> 'user:ci@example.com'")))
-    for day in range(DAYS):
-        work(team, day)
+    for day in range(days):
+        work(team, day, days)
 
     print(f"Emails: {team.emails.total()}")
     for kind, count in team.emails.items():
@@ -138,7 +137,8 @@ def measure(team: Team) -> None:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("assembly", help="the path of Approvals.Host.dll")
-    assembly = parser.parse_args().assembly
+    parser.add_argument("--days", type=int, default=20)
+    options = parser.parse_args()
     mailbox = Mailbox()
     threading.Thread(target=mailbox.serve_forever, daemon=True).start()
     # The month passes in seconds, so digests would distort it.
@@ -152,8 +152,8 @@ def main() -> None:
         folder = pathlib.Path(
             cleanup.enter_context(tempfile.TemporaryDirectory()))
         database = Sqlite(folder)
-        server = Server(assembly, database, folder, cleanup)
-        measure(Team(server, database, mailbox))
+        server = Server(options.assembly, database, folder, cleanup)
+        measure(Team(server, database, mailbox), options.days)
 
 
 if __name__ == "__main__":

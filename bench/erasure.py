@@ -36,7 +36,7 @@ def measure(server: Server, entries: int) -> None:
         erasing = pool.submit(
             server.write, f"/api/people/{name}/erase", {"reason": "Left"},
             OPERATOR, erasure)
-        while not erasing.done():
+        while not durations or not erasing.done():
             write_entry(server, OPERATOR, durations)
             server.create(0, durations)
             time.sleep(0.01)
@@ -51,6 +51,9 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("database", choices=["sqlite", "postgres"])
     parser.add_argument("assemblies", nargs="+", help="servers to compare")
+    parser.add_argument(
+        "--entries", type=int, nargs="+", default=[200, 2_000, 20_000],
+        help="the numbers of log entries that name the erased operator")
     arguments = parser.parse_args()
     for assembly in arguments.assemblies:
         print(assembly, flush=True)
@@ -63,7 +66,7 @@ def main() -> None:
             cleanup.callback(database.stop)
             server = Server(assembly, database, folder, cleanup)
             # The first erasure warms the server up.
-            for entries in (200, 2_000, 20_000):
+            for entries in arguments.entries:
                 measure(server, entries)
 
 

@@ -16,9 +16,9 @@ def user(number: int) -> str:
     return f"user{number}@example.com"
 
 
-def named() -> tuple[dict[str, Any], list[str]]:
-    """All stages and sets, with 500 names. Every other stage shares votes."""
-    size = NAMES // STAGES // SETS
+def named(people: int) -> tuple[dict[str, Any], list[str]]:
+    """All stages and sets, with named users. Odd stages share votes."""
+    size = max(people // STAGES // SETS, 1)
     stages = [{
         "shareVotes": stage % 2 == 1,
         "anyOf": [[
@@ -30,11 +30,11 @@ def named() -> tuple[dict[str, Any], list[str]]:
     return {"stages": stages}, voters
 
 
-def crowded(shares: bool) -> tuple[dict[str, Any], list[str]]:
-    """One stage with all sets and rules, which needs 500 votes."""
-    rules = [{"min": NAMES if shares else NAMES // RULES}] * RULES
+def crowded(people: int, shares: bool) -> tuple[dict[str, Any], list[str]]:
+    """One stage with all sets and rules, which needs everyone's vote."""
+    rules = [{"min": people if shares else people // RULES}] * RULES
     stage = {"shareVotes": shares, "anyOf": [rules] * SETS}
-    return {"stages": [stage]}, [user(number) for number in range(NAMES)]
+    return {"stages": [stage]}, [user(number) for number in range(people)]
 
 
 def decide(server: Server, name: str, voters: list[str]) -> float:
@@ -50,12 +50,12 @@ def decide(server: Server, name: str, voters: list[str]) -> float:
     return (processor_seconds(server) - before) / len(voters)
 
 
-def measure(server: Server) -> None:
+def measure(server: Server, people: int) -> None:
     policies = {
-        "plain": ({"requireMinApprovers": NAMES}, crowded(False)[1]),
-        "named": named(),
-        "crowded": crowded(False),
-        "shared": crowded(True),
+        "plain": ({"requireMinApprovers": people}, crowded(people, False)[1]),
+        "named": named(people),
+        "crowded": crowded(people, False),
+        "shared": crowded(people, True),
     }
     for name, (policy, voters) in policies.items():
         policy["notifyChannels"] = ["in-app"]
@@ -71,11 +71,15 @@ def measure(server: Server) -> None:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("assembly", help="the path of Approvals.Host.dll")
+    parser.add_argument(
+        "--people", type=int, default=NAMES,
+        help=f"the number of approvers, a multiple of {RULES} up to {NAMES}")
     options = parser.parse_args()
     with contextlib.ExitStack() as cleanup:
         folder = pathlib.Path(
             cleanup.enter_context(tempfile.TemporaryDirectory()))
-        measure(Server(options.assembly, Sqlite(folder), folder, cleanup))
+        server = Server(options.assembly, Sqlite(folder), folder, cleanup)
+        measure(server, options.people)
 
 
 if __name__ == "__main__":

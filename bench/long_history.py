@@ -13,7 +13,6 @@ from upgrade import Postgres, Server, Sqlite, token, until
 
 APPROVER = "ann@example.com"
 ORIGINALS = 100
-VIEWS = 100
 
 
 def ask(server: Server, workflow: str, earlier: int) -> str:
@@ -46,11 +45,12 @@ def measure(
         Sqlite(folder) if options.database == "sqlite" else Postgres(folder))
     cleanup.callback(database.stop)
     server = Server(options.assembly, database, folder, cleanup)
-    pending = ask(server, "busy", ORIGINALS)
+    originals = min(ORIGINALS, options.count)
+    pending = ask(server, "busy", originals)
     server.write(f"/api/approvals/{pending}/cancel", {}, "busy", [])
     until(lambda: not database.column("SELECT 1 FROM approval_intents"))
     server.stop()
-    database.multiply("approval_requests", options.count // ORIGINALS)
+    database.multiply("approval_requests", options.count // originals)
 
     server = Server(options.assembly, database, folder, cleanup)
     requests = {name: ask(server, name, 10) for name in ("quiet", "busy")}
@@ -59,7 +59,7 @@ def measure(
     for turn in range(6):
         for name, request in requests.items():
             before = processor_seconds(server)
-            views = [view(server, request) for _ in range(VIEWS)]
+            views = [view(server, request) for _ in range(options.views)]
             # The first two turns warm the server up.
             if turn > 1:
                 durations[name] += views
@@ -74,6 +74,8 @@ def main() -> None:
     parser.add_argument("database", choices=["sqlite", "postgres"])
     parser.add_argument("assembly", help="the path of Approvals.Host.dll")
     parser.add_argument("--count", type=int, default=100_000)
+    parser.add_argument(
+        "--views", type=int, default=100, help="the page views in each turn")
     options = parser.parse_args()
     with contextlib.ExitStack() as cleanup:
         folder = cleanup.enter_context(tempfile.TemporaryDirectory())

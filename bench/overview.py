@@ -17,11 +17,8 @@ from upgrade import Postgres, Server, Sqlite, token
 
 ENVIRONMENTS = ("test", "staging", "canary", "production")
 SERVICES = 25
-BUILDS = 10
 PATHS = ("/deployments", "/api/deployments", "/deployments?service=service-0")
 WRITERS = 16
-WARM_UP = 100
-READS = 40
 
 
 class Connection:
@@ -85,18 +82,18 @@ def timed(connection: Connection, path: str) -> float:
 
 
 def report(server: Server, database: Sqlite | Postgres, services: int,
-           build: int) -> None:
+           build: int, reads: int) -> None:
     """Then deploys one more build, which changes every cell of the page."""
     runs = database.column("SELECT count(*) FROM approval_requests")[0]
     label = f"{database.name}, {services} services, {int(runs):,} runs"
     connection = Connection(server)
     for path in PATHS:
-        for _ in range(WARM_UP):
+        for _ in range(reads * 5 // 2):
             connection.send("GET", path)
         before = cpu_time(server)
         median = statistics.median(
-            timed(connection, path) for _ in range(READS))
-        cpu = (cpu_time(server) - before) / READS * 1000
+            timed(connection, path) for _ in range(reads))
+        cpu = (cpu_time(server) - before) / reads * 1000
         print(f"{label}, {path}: {median:.0f} ms, {cpu:.0f} ms of CPU time",
               flush=True)
     deploy(server, range(services), range(build, build + 1))
@@ -106,28 +103,31 @@ def report(server: Server, database: Sqlite | Postgres, services: int,
 
 
 def measure(start: Callable[[], Server], database: Sqlite | Postgres,
-            copies: int, services: int) -> None:
+            options: argparse.Namespace) -> None:
+    builds = options.builds
+    services = options.services
+    first = min(SERVICES, services)
     server = start()
     connection = Connection(server)
     for earlier, environment in zip((None, *ENVIRONMENTS), ENVIRONMENTS):
         policy = {"environment": environment, "promoteFrom": earlier,
                   "autoApprove": True}
         connection.send("PUT", f"/api/policies/{environment}", policy)
-    deploy(server, range(SERVICES), range(BUILDS))
-    report(server, database, SERVICES, BUILDS)
+    deploy(server, range(first), range(builds))
+    report(server, database, first, builds, options.reads)
 
     server.stop()
     for table in ("approval_requests", "approval_audit_log"):
         print(f"Copying {table}", flush=True)
-        database.multiply(table, copies)
+        database.multiply(table, options.copies)
     server = start()
     # Unlike real runs, the copies share their time with the newest run.
-    deploy(server, range(SERVICES), range(BUILDS + 1, BUILDS + 2))
-    report(server, database, SERVICES, BUILDS + 2)
+    deploy(server, range(first), range(builds + 1, builds + 2))
+    report(server, database, first, builds + 2, options.reads)
 
     print(f"Deploying {services} services", flush=True)
-    deploy(server, range(services), range(BUILDS + 3, BUILDS + 4))
-    report(server, database, services, BUILDS + 4)
+    deploy(server, range(services), range(builds + 3, builds + 4))
+    report(server, database, services, builds + 4, options.reads)
 
 
 def main() -> None:
@@ -137,6 +137,8 @@ def main() -> None:
         "--database", choices=("sqlite", "postgres"), default="sqlite")
     parser.add_argument("--copies", type=int, default=90)
     parser.add_argument("--services", type=int, default=500)
+    parser.add_argument("--builds", type=int, default=10)
+    parser.add_argument("--reads", type=int, default=40)
     arguments = parser.parse_args()
     with contextlib.ExitStack() as cleanup:
         folder = pathlib.Path(
@@ -147,7 +149,7 @@ def main() -> None:
         cleanup.callback(database.stop)
         measure(
             lambda: Server(arguments.server, database, folder, cleanup),
-            database, arguments.copies, arguments.services)
+            database, arguments)
 
 
 if __name__ == "__main__":

@@ -61,9 +61,10 @@ def measure(
     current = database.connection_string
 
     server = Server(assembly, database, folder, cleanup)
-    for number in range(ORIGINALS):
+    originals = min(ORIGINALS, options.count // 2)
+    for number in range(originals):
         server.create(number, [])
-    for request in approved(database, ORIGINALS):
+    for request in approved(database, originals):
         path = f"/api/approvals/{request}"
         requester = server.send("GET", path)[1]["requester"]
         server.write(
@@ -71,7 +72,7 @@ def measure(
     until(lambda: not database.column("SELECT 1 FROM approval_intents"))
     server.stop()
     for table in [*TABLES, "collected_decisions"]:
-        database.multiply(table, options.count // ORIGINALS - 1)
+        database.multiply(table, options.count // originals - 1)
 
     backup = str(folder / "backup.db")
     if isinstance(database, Sqlite):

@@ -18,7 +18,6 @@ from typing import Any
 
 from upgrade import Server, Sqlite, until
 
-MEMBERS = 50
 SECRET = "0123456789abcdef0123456789abcdef"
 PER_MINUTE = {
     "chat.update": 50, "users.lookupByEmail": 50, "conversations.open": 50,
@@ -134,8 +133,8 @@ def click(server: Server, slack: Workspace, request: str) -> float:
     return time.monotonic() - started
 
 
-def measure(server: Server, slack: Workspace) -> None:
-    for number in range(MEMBERS):
+def measure(server: Server, slack: Workspace, members: int) -> None:
+    for number in range(members):
         server.send("GET", "/api/me", user=f"m{number}@example.com",
                     groups=["ops"])
     time.sleep(4)
@@ -144,7 +143,7 @@ def measure(server: Server, slack: Workspace) -> None:
         body = {"title": f"Deploy {number}", "approvers": ["group:ops"],
                 "notifyChannels": ["slack"]}
         requests.append(server.send("POST", "/api/approvals", body)[1]["id"])
-        until(lambda: len(slack.with_buttons()) == len(requests) * MEMBERS)
+        until(lambda: len(slack.with_buttons()) == len(requests) * members)
 
     started = time.monotonic()
     for request in requests:
@@ -159,7 +158,8 @@ def measure(server: Server, slack: Workspace) -> None:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("assembly", help="the path of Approvals.Host.dll")
-    assembly = parser.parse_args().assembly
+    parser.add_argument("--members", type=int, default=50)
+    options = parser.parse_args()
     slack = Workspace()
     threading.Thread(target=slack.serve_forever, daemon=True).start()
     os.environ.update(
@@ -169,7 +169,8 @@ def main() -> None:
     with contextlib.ExitStack() as cleanup:
         folder = pathlib.Path(
             cleanup.enter_context(tempfile.TemporaryDirectory()))
-        measure(Server(assembly, Sqlite(folder), folder, cleanup), slack)
+        server = Server(options.assembly, Sqlite(folder), folder, cleanup)
+        measure(server, slack, options.members)
 
 
 if __name__ == "__main__":

@@ -66,7 +66,8 @@ def call_hook(server: Server, key: str, number: int) -> None:
         raise RuntimeError(answer)
 
 
-def statements_of(database: Postgres, call: Callable[[int], None]) -> float:
+def statements_of(
+        database: Postgres, call: Callable[[int], None], count: int) -> float:
     """The SQL statements per call, less those of an idle server."""
     def logged() -> int:
         log = (database.data / "log").read_text()
@@ -76,14 +77,14 @@ def statements_of(database: Postgres, call: Callable[[int], None]) -> float:
     database.column("SELECT pg_reload_conf()")
     before = logged()
     started = time.monotonic()
-    for number in range(COUNTED_CALLS):
+    for number in range(count):
         call(number)
         # An agent's calls are too far apart to share a batch.
         time.sleep(0.2)
     after = logged()
     time.sleep(time.monotonic() - started)
     idle = logged() - after
-    return (after - before - idle) / COUNTED_CALLS
+    return (after - before - idle) / count
 
 
 def size_of(database: Postgres) -> int:
@@ -115,7 +116,9 @@ def main() -> None:
         print(f"{growth / 1e6:.0f} MB, "
               f"{growth / options.count / 1e3:.1f} kB per request")
         if options.hooks:
-            print(f"{statements_of(database, call):.1f} statements per call")
+            count = min(COUNTED_CALLS, options.count)
+            statements = statements_of(database, call, count)
+            print(f"{statements:.1f} statements per call")
 
 
 if __name__ == "__main__":

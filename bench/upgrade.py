@@ -297,7 +297,7 @@ def writing(server: Server, label: str) -> Iterator[None]:
 
     def run() -> None:
         try:
-            while not stop.wait(0.1):
+            while not durations or not stop.wait(0.1):
                 server.create(len(durations), durations)
         except Exception as failure:
             failures.append(failure)
@@ -328,7 +328,8 @@ def add_copies(database: Sqlite | Postgres, copies: int) -> None:
         "SELECT DISTINCT version FROM approval_audit_log ORDER BY version")
     database.column(
         "CREATE TABLE original_log AS SELECT * FROM approval_audit_log")
-    for table in TABLES:
+    tags = ["approval_tags"] if isinstance(database, Sqlite) else []
+    for table in TABLES + tags:
         if table != "approval_audit_log":
             database.multiply(table, copies)
     for version in versions:
@@ -383,11 +384,12 @@ def measure(
             "SELECT 1 FROM outdated_requests WHERE fault IS NULL")
 
     old = start(options.old)
-    for number in range(ORIGINALS):
+    originals = min(ORIGINALS, options.count // 2)
+    for number in range(originals):
         old.create(number, [])
     until(lambda: not database.column("SELECT 1 FROM approval_intents"))
     old.stop()
-    add_copies(database, options.count // ORIGINALS - 1)
+    add_copies(database, options.count // originals - 1)
     database.flush()
     count = database.column("SELECT count(*) FROM approval_requests")[0]
     print(f"{count} requests on {database.name}", flush=True)

@@ -85,7 +85,9 @@ def report(label: str, size: int, costs: dict[int, Cost]) -> None:
             f"  CPU {cost.cpu_seconds:7.2f} s  {cost.peak_mib:5.0f} MiB")
     first = next(iter(costs))
     if size != first:
-        wall, cpu, peak = (new / old for new, old in zip(cost, costs[first]))
+        # GNU time reports less than 10 ms as zero.
+        wall, cpu, peak = (
+            new / max(old, 0.01) for new, old in zip(cost, costs[first]))
         line += (f"  ({size / first:.1f} x jobs: {wall:.1f} x wall,"
                  f" {cpu:.1f} x CPU, {peak:.1f} x memory)")
     print(line, flush=True)

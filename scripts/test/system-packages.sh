@@ -3,9 +3,9 @@
 #   scripts/test/system-packages.sh gate | system | soak
 set -euo pipefail
 
-gate=(postgresql strace chromium chromium-headless-shell iproute2 iptables haproxy curl jq procps git python3-{setuptools,wheel,venv,yaml})
-gate+=(python3-cryptography)
-system=("${gate[@]}" postfix nginx apache2 libapache2-mod-auth-openidc prometheus systemd openssl socat pgbouncer)
+gate=(postgresql strace chromium chromium-headless-shell iproute2 iptables haproxy curl jq procps git gh time openssl)
+gate+=(python3-{setuptools,wheel,venv,yaml,cryptography})
+system=("${gate[@]}" postfix nginx apache2 libapache2-mod-auth-openidc prometheus systemd socat pgbouncer)
 system+=(python3-{aiosmtpd,pip})
 case "${1:-}" in
   gate) wanted=("${gate[@]}") ;;
