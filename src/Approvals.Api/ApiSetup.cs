@@ -36,6 +36,7 @@ using Approvals.Application.Lifecycle;
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.Protection;
 using Approvals.Application.Timers;
+using Approvals.Channels;
 using Approvals.Channels.Templates;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -56,7 +57,7 @@ public static class ApiSetup
     public static IServiceCollection AddApi(this IServiceCollection services)
     {
         services.TryAddSingleton(TimeProvider.System);
-        services.TryAddSingleton(new RequestDefaults());
+        services.TryAddSingleton(new RequestDefaults { KnownChannels = ChannelTypes.Names });
         services.TryAddSingleton(MinimumPolicy.None);
         services.TryAddSingleton(new AdmissionOptions());
         services.TryAddSingleton<DatabaseClock>();

@@ -14,7 +14,7 @@ public sealed class ChannelDirectory : IRecipientDirectory
         this.options = options;
         byName = channels.ToDictionary(channel => channel.Name, StringComparer.Ordinal);
         Channels = [.. options.Default.Concat(byName.Keys).Distinct(StringComparer.Ordinal).Select(Find).OfType<IChannel>()
-            .Select(channel => new ChannelTraits(channel.Name, channel.IsForPeople, channel.CorrectsMessages))];
+            .Select(TraitsOf)];
     }
 
     public IReadOnlyList<ChannelTraits> Channels { get; }
@@ -29,7 +29,7 @@ public sealed class ChannelDirectory : IRecipientDirectory
         try
         {
             if (byName[channel].DestinationsOf(target) is { Count: > 0 } destinations)
-                return new RecipientDestinations(destinations) { IsGroupAddress = target.Group?.HasAddressFor(channel) == true };
+                return new RecipientDestinations(destinations) { IsGroupAddress = target.Group?.AddressesOn(channel).Count > 0 };
         }
         catch (Exception fault)
         {
@@ -47,11 +47,9 @@ public sealed class ChannelDirectory : IRecipientDirectory
     {
         { Kind: PrincipalKind.Group } group => $"{group} has no address for {channel}. Add one under Channels:Groups:{group.Name}.",
         { IsUser: true } user => $"{user} has no address for {channel}: the user name is not an email address.",
-        _ => recipient.Endpoint switch
-        {
-            null => $"{channel} cannot deliver to {recipient.Name}.",
-            "" => "No default webhook endpoint is configured. Set Channels:Webhook:Url.",
-            var endpoint => $"Webhook endpoint '{endpoint}' is not configured. Add it under Channels:Webhook:Endpoints.",
-        },
+        _ => ChannelTypes.Find(channel)?.ExplainMissingDestination(recipient) ?? $"{channel} cannot deliver to {recipient.Name}.",
     };
+
+    private static ChannelTraits TraitsOf(IChannel channel) =>
+        new(channel.Name, channel.IsForPeople, channel.CorrectsMessages, ChannelTypes.Find(channel.Name)?.SendsMessages ?? true);
 }

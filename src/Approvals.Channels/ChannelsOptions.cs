@@ -1,9 +1,4 @@
 using Approvals.Channels.Deliveries;
-using Approvals.Channels.Discord;
-using Approvals.Channels.Email;
-using Approvals.Channels.Slack;
-using Approvals.Channels.Teams;
-using Approvals.Channels.Webhook;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Channels;
@@ -11,25 +6,17 @@ namespace Approvals.Channels;
 /// <summary>The section <c>Channels</c>: how people and programs are notified.</summary>
 public sealed class ChannelsOptions
 {
-    public SlackOptions Slack { get; init; } = new();
+    private static readonly IReadOnlyList<string> AlwaysAvailable =
+        [.. ChannelTypes.Defaults.Where(type => !type.SendsMessages).Select(type => type.Name)];
 
-    public EmailOptions Email { get; init; } = new();
-
-    public TeamsOptions Teams { get; init; } = new();
-
-    public DiscordOptions Discord { get; init; } = new();
-
-    public WebhookOptions Webhook { get; init; } = new();
+    /// <summary>The options of the individual channels, each of a different type.</summary>
+    public IReadOnlyList<object> Sections { get; init; } = [];
 
     /// <summary>The destinations of each group.</summary>
     public IReadOnlyDictionary<Principal, GroupOptions> Groups { get; init; } = new Dictionary<Principal, GroupOptions>();
 
-    public ChatWebhooks TeamsWebhooks => Teams.Webhooks(UrlsOf(group => group.TeamsWebhookUrl));
-
-    public ChatWebhooks DiscordWebhooks => Discord.Webhooks(UrlsOf(group => group.DiscordWebhookUrl));
-
     /// <summary>The channels for a request that names none.</summary>
-    public IReadOnlyList<string> Default { get; init; } = ["in-app"];
+    public IReadOnlyList<string> Default { get; init; } = AlwaysAvailable;
 
     /// <summary>True if <see cref="Default"/> comes from the settings.</summary>
     public bool IsDefaultSet { get; init; }
@@ -37,13 +24,14 @@ public sealed class ChannelsOptions
     /// <summary>
     /// Replaces <see cref="Default"/> on a database that version 0.3.0 or later created. Null if it would change nothing.
     /// </summary>
-    public IReadOnlyList<string>? DefaultOfNewInstallation => IsDefaultSet ? null : (Email.IsConfigured, Slack.IsConfigured) switch
+    public IReadOnlyList<string>? DefaultOfNewInstallation
     {
-        (true, true) => ["in-app", "email", "slack"],
-        (true, false) => ["in-app", "email"],
-        (false, true) => ["in-app", "slack"],
-        _ => (IReadOnlyList<string>?)null,
-    };
+        get
+        {
+            List<string> names = [.. ChannelTypes.Defaults.Where(type => type.IsConfigured(this)).Select(type => type.Name)];
+            return IsDefaultSet || names.SequenceEqual(AlwaysAvailable, StringComparer.Ordinal) ? null : names;
+        }
+    }
 
     /// <summary>The largest group whose members are notified individually. Zero turns member notifications off.</summary>
     public int MaxGroupRecipients { get; init; } = 50;
@@ -65,6 +53,9 @@ public sealed class ChannelsOptions
     /// <summary>How long the database keeps finished notifications and the rights of people who have not signed in again; zero: for ever.</summary>
     public TimeSpan Retention { get; init; } = TimeSpan.FromDays(90);
 
-    private Dictionary<Principal, Uri> UrlsOf(Func<GroupOptions, Uri?> url) =>
-        Groups.Where(group => url(group.Value) is not null).ToDictionary(group => group.Key, group => url(group.Value)!);
+    /// <summary>The options that a channel's <see cref="ChannelType.ReadSettings"/> returned, or their defaults.</summary>
+    public T Of<T>()
+        where T : class, new() => Sections.OfType<T>().FirstOrDefault() ?? new T();
+
+    public IEnumerable<ChannelType> Configured() => ChannelTypes.All.Where(type => type.IsConfigured(this));
 }

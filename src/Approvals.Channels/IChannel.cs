@@ -7,13 +7,11 @@ namespace Approvals.Channels;
 /// </summary>
 public interface IChannel
 {
-    /// <summary>The name by which requests, preferences and settings select the channel, such as <c>slack</c>; lower case, unique.</summary>
+    /// <summary>The <see cref="ChannelType.Name"/> of the channel.</summary>
     string Name { get; }
 
-    /// <summary>
-    /// True when people read the messages: then quiet hours apply, and several messages may be joined into one. False when programs read them.
-    /// </summary>
-    bool IsForPeople => true;
+    /// <inheritdoc cref="ChannelType.IsForPeople"/>
+    bool IsForPeople => ChannelTypes.Find(Name)?.IsForPeople ?? true;
 
     /// <summary>
     /// How many messages one node sends at the same time; null: only the limit <c>Channels:Delivery:Concurrency</c>, which always applies. Further

@@ -1,6 +1,5 @@
 using Approvals.Application.Setup;
 using Approvals.Application.Silence;
-using Approvals.Channels.Slack;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Channels;
@@ -25,13 +24,6 @@ public sealed class SharedDestinations(ChannelsOptions options, IInstallation in
     private bool Reaches(string channel, Principal group)
     {
         var recipient = new Recipient(group.Text, options.Groups.GetValueOrDefault(group));
-        return channel switch
-        {
-            "email" => options.Email.IsConfigured && recipient.Group is { Emails.Count: > 0 },
-            "slack" => SlackDestination.Of(recipient, options.Slack).Count > 0,
-            "teams" => options.TeamsWebhooks.DestinationsOf(recipient).Count > 0,
-            "discord" => options.DiscordWebhooks.DestinationsOf(recipient).Count > 0,
-            _ => false,
-        };
+        return ChannelTypes.Find(channel)?.HasSharedDestination(options, recipient) == true;
     }
 }

@@ -32,11 +32,12 @@ public sealed class ChatWebhooksTests
     public async Task Message_for_a_group_goes_to_its_webhook_without_a_shared_one(string name)
     {
         await using var receiver = await Receiver.StartAsync();
-        var groups = new Dictionary<Principal, GroupOptions> { [Principal.Group("ops")] = new() { TeamsWebhookUrl = receiver.Url, DiscordWebhookUrl = receiver.Url } };
+        var groups = new Dictionary<Principal, GroupOptions> { [Principal.Group("ops")] = GroupAddresses.Of((name, receiver.Url.AbsoluteUri)) };
         var (options, templates) = (new ChannelsOptions { Groups = groups }, new TemplateStore(null, TimeProvider.System, NullLogger<TemplateStore>.Instance));
+        var webhooks = ChannelTypes.Find(name).ShouldBeAssignableTo<ChatChannelType>()!.WebhooksOf(options);
         IChannel channel = name == "teams"
-            ? new TeamsChannel(options.TeamsWebhooks, templates, Messages.Links, HttpClients.Factory(), TimeProvider.System)
-            : new DiscordChannel(options.DiscordWebhooks, templates, Messages.Links, HttpClients.Factory(), TimeProvider.System);
+            ? new TeamsChannel(webhooks, templates, Messages.Links, HttpClients.Factory(), TimeProvider.System)
+            : new DiscordChannel(webhooks, templates, Messages.Links, HttpClients.Factory(), TimeProvider.System);
 
         channel.DestinationsOf(new Recipient("user:ann")).ShouldBeEmpty();
         (await channel.SendAsync(Messages.About(Messages.Pending(), destination: "group:ops"), default)).ShouldBeOfType<SendResult.Delivered>();

@@ -1,8 +1,6 @@
 using System.Diagnostics;
 using Approvals.Application.Reading;
 using Approvals.Channels;
-using Approvals.Channels.Email;
-using Approvals.Channels.Slack;
 using Approvals.Channels.Templates;
 using Approvals.Channels.Templates.Model;
 using Approvals.Channels.Webhook;
@@ -35,19 +33,11 @@ internal static class ChannelEndpoints
         var model = MessageModel.Of(
             message, one => links.Approval(one) ?? $"https://approvals.example.com/approvals/{one}", buttons: true,
             limit: ArtifactLimit.For(body.Channel!, options.ApproveWhenTruncated),
-            render: draft => [.. parts.Select(part => VisibleTextOf(part, TextOf(templates, part, body, draft))).OfType<string>()],
+            render: draft => [.. parts.Select(part => part.VisibleText?.Invoke(TextOf(templates, part, body, draft))).OfType<string>()],
             cancellationToken: context.RequestAborted);
         var texts = parts.ToDictionary(part => part.Name, part => TextOf(templates, part, body, model), StringComparer.Ordinal);
         return JsonAnswer.Of(new PreviewView(body.Template!, body.Channel!, texts));
     }
-
-    /// <returns>Null if the part never offers Approve.</returns>
-    private static string? VisibleTextOf(TemplatePart part, string rendered) => part switch
-    {
-        _ when part == TemplatePart.Slack => SlackContent.TextOf(rendered),
-        _ when part == TemplatePart.EmailHtml => EmailContent.TextOf(rendered),
-        _ => part == TemplatePart.EmailText ? rendered : null,
-    };
 
     private static List<TemplatePart> PartsOf(PreviewBody body)
     {

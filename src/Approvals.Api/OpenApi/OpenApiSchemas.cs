@@ -13,6 +13,7 @@ using Approvals.Api.Voting;
 using Approvals.Application.Cluster;
 using Approvals.Application.Deliveries;
 using Approvals.Application.Keys;
+using Approvals.Channels;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Conditions;
@@ -141,7 +142,7 @@ internal static class OpenApiFields
 
     private static readonly FrozenDictionary<(Type, string), IReadOnlyList<string>> Words = new Dictionary<(Type, string), IReadOnlyList<string>>
     {
-        [(typeof(RequestTerms), "notifyChannels")] = [.. new RequestDefaults().KnownChannels],
+        [(typeof(RequestTerms), "notifyChannels")] = ChannelTypes.Names,
         [(typeof(PolicyDocument), "redeemCauses")] = [.. EnumParser.ApprovingCauses.Keys],
         [(typeof(ExpectationSpec), "status")] = ExpectationSpec.Statuses,
         [(typeof(BatchEntry), "verdict")] = Of<Verdict>(),

@@ -1,3 +1,5 @@
+using Approvals.Channels;
+using Approvals.Channels.Templates;
 using YamlDotNet.RepresentationModel;
 
 namespace Approvals.Api.OpenApi;
@@ -27,6 +29,13 @@ public sealed record SchemaDescription(string Text, IReadOnlyList<(string Name, 
         var text = schema["description"].ToString();
         if (!schema.Children.TryGetValue("fields", out var fields))
             return new SchemaDescription(text, []);
-        return new SchemaDescription(text, [.. ((YamlMappingNode)fields).Select(field => (field.Key.ToString(), field.Value.ToString()))]);
+        return new SchemaDescription(text, [.. ((YamlMappingNode)fields).Select(field => (field.Key.ToString(), TextOf(field.Value)))]);
     }
+
+    private static string TextOf(YamlNode field) => field.ToString()
+        .Replace("{channels}", ListOf(ChannelTypes.Names), StringComparison.Ordinal)
+        .Replace("{channels with templates}", ListOf(TemplatePart.All.Select(part => part.Channel)), StringComparison.Ordinal);
+
+    private static string ListOf(IEnumerable<string> names) =>
+        string.Join(", ", names.Distinct(StringComparer.Ordinal).Select(name => $"`{name}`"));
 }

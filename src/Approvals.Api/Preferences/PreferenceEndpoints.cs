@@ -1,4 +1,5 @@
 using Approvals.Application.Preferences;
+using Approvals.Channels;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -39,7 +40,7 @@ public sealed record PreferencesRequest(Caller Caller, PersonalPreferences Prefe
             throw new ProblemException(new Problem(ErrorKind.Forbidden, "A workload token cannot change the preferences of its service."));
         var (caller, preferences) = (body.Caller, body.Value.Normalized());
         var errors = new ValidationErrors();
-        preferences.Check(errors, context.RequestServices.GetRequiredService<RequestDefaults>().KnownChannels, caller);
+        preferences.Check(errors, ChannelTypes.Names, caller);
         ProblemException.ThrowIfAny(errors);
         return new PreferencesRequest(caller, preferences);
     }

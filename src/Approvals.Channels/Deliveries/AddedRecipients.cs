@@ -17,7 +17,8 @@ internal sealed class AddedRecipients(
             return null;
         var address = Principal.Parse(delivery.Recipient).Name;
         var domain = address[(address.LastIndexOf('@') + 1)..];
-        if (options.Email.AllowedDomains?.Contains(address) == true || await people.IsKnownDomainAsync(domain, cancellationToken))
+        var isTrusted = ChannelTypes.All.Any(type => type.TrustsAddress(options, address));
+        if (isTrusted || await people.IsKnownDomainAsync(domain, cancellationToken))
             return null;
         // A policy's own list replaces the request's.
         var versions = (await policies.HistoryAsync(policy.Name, cancellationToken)).Select(change => change.ToPolicy());

@@ -2,6 +2,7 @@ using Approvals.Application.Commands;
 using Approvals.Application.Deliveries;
 using Approvals.Application.OutOfOffice;
 using Approvals.Application.Review;
+using Approvals.Channels.InApp;
 using Approvals.Domain.Notifications;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;

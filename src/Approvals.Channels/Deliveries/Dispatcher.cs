@@ -6,7 +6,6 @@ using Approvals.Application;
 using Approvals.Application.Cluster;
 using Approvals.Application.Deliveries;
 using Approvals.Application.Timers;
-using Approvals.Domain.Requests;
 using Microsoft.Extensions.Hosting;
 
 namespace Approvals.Channels.Deliveries;
@@ -54,7 +53,8 @@ internal sealed class Dispatcher : BackgroundService
         // While due timers are late, we send fewer notifications, because decisions are more important.
         delay = new AdaptiveDelay(time, () => due.HasBacklog);
         pace = new PollPace(options.Delivery.PollInterval, time);
-        channels = [.. ChannelNames.All.Append(ChannelNames.GitHub).Concat(directory.Channels.Select(channel => channel.Name)).Distinct(StringComparer.Ordinal)];
+        var known = ChannelTypes.All.Select(type => type.Name);
+        channels = [.. known.Union(directory.Channels.Select(traits => traits.Name), StringComparer.Ordinal)];
     }
 
     public override Task StartAsync(CancellationToken cancellationToken)

@@ -22,7 +22,7 @@ public sealed class DiscordChannel(ChatWebhooks webhooks, TemplateStore template
 
     private readonly HttpClient client = http.CreateChannelClient();
 
-    public string Name => "discord";
+    public string Name => DiscordChannelType.ChannelName;
 
     public bool CorrectsMessages => true;
 
@@ -79,7 +79,7 @@ public sealed class DiscordChannel(ChatWebhooks webhooks, TemplateStore template
 
     private JsonObject WriteFull(OutgoingMessage message, CancellationToken cancellationToken) => ArtifactLimit.For(Name).Fit(
         limit => JsonNode.Parse(templates.Render(
-            TemplatePart.Discord, message.Template, MessageModel.Of(
+            DiscordChannelType.Json, message.Template, MessageModel.Of(
                 message, links.Approval, mostItems: limit.ItemsOf(MaxItems), limit: limit, cancellationToken: cancellationToken)))!
             .AsObject(),
         DiscordMessageSize.Fits);

@@ -10,7 +10,7 @@ public sealed class EmailChannel(
 {
     private readonly EmailContent content = new(templates, links, channels);
 
-    public string Name => "email";
+    public string Name => EmailChannelType.ChannelName;
 
     /// <summary>
     /// The number of sessions with the mail server, because a mail that waits for a session would use up <c>Channels:Delivery:SendTimeout</c>.
@@ -18,7 +18,7 @@ public sealed class EmailChannel(
     public int? Concurrency => options.Connections;
 
     public IReadOnlyList<string> DestinationsOf(Recipient recipient) =>
-        recipient.Group?.Emails is { Count: > 0 } emails ? emails : recipient.Mail is { } address ? [address] : [];
+        recipient.Group?.AddressesOn(Name) is { Count: > 0 } emails ? emails : recipient.Mail is { } address ? [address] : [];
 
     public async Task<SendResult> SendAsync(OutgoingMessage message, CancellationToken cancellationToken)
     {

@@ -21,7 +21,7 @@ public sealed class EmailContent(TemplateStore templates, PublicLinks links, Cha
 
     public (string Subject, string Text, string Html) Write(
         OutgoingMessage message, ConfirmLinks? confirm, CancellationToken cancellationToken) =>
-        ArtifactLimit.For("email", channels.ApproveWhenTruncated).Fit(
+        ArtifactLimit.For(EmailChannelType.ChannelName, channels.ApproveWhenTruncated).Fit(
             limit => Write(message, confirm, limit, cancellationToken), mail => Encoding.UTF8.GetByteCount(mail.Html) <= MaxHtmlBytes);
 
     private (string Subject, string Text, string Html) Write(
@@ -30,10 +30,10 @@ public sealed class EmailContent(TemplateStore templates, PublicLinks links, Cha
         // A mail client displays only one of the bodies, so each must be complete.
         var model = MessageModel.Of(
             message, links.Approval, confirm, limit: limit,
-            render: draft => [TextOf(Render(TemplatePart.EmailHtml, draft)), Render(TemplatePart.EmailText, draft)],
+            render: draft => [TextOf(Render(EmailChannelType.Html, draft)), Render(EmailChannelType.Text, draft)],
             cancellationToken: cancellationToken);
-        var text = Render(TemplatePart.EmailText, model);
-        var html = Render(TemplatePart.EmailHtml, model);
+        var text = Render(EmailChannelType.Text, model);
+        var html = Render(EmailChannelType.Html, model);
         if (MessageModel.OmissionOf(model) is { } omission)
         {
             // A custom template may not use approval.notShown.
@@ -41,7 +41,7 @@ public sealed class EmailContent(TemplateStore templates, PublicLinks links, Cha
             html = html.Contains(omission, StringComparison.Ordinal) ? html : Append(html, omission);
         }
 
-        return (Render(TemplatePart.EmailSubject, model), text, html);
+        return (Render(EmailChannelType.Subject, model), text, html);
 
         string Render(TemplatePart part, IReadOnlyDictionary<string, object?> variables) =>
             templates.Render(part, message.Template, variables);

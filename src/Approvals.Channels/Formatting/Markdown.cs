@@ -81,23 +81,20 @@ public static class Markdown
         return MarkdownText.Plain.Of(document);
     }
 
-    /// <summary>
-    /// Converts the text to Discord's Markdown of at most <paramref name="max"/> characters. The signs and the addresses of links are included,
-    /// because Discord counts them too.
-    /// </summary>
-    public static string ToDiscord(string text, int max)
+    /// <summary>Converts the text to a receiver's dialect, in at most <paramref name="max"/> characters including markup.</summary>
+    /// <returns>Null if a single URL is longer than the limit, or if the text shows nothing.</returns>
+    internal static string? ToDialect(string text, int max, MarkdownText dialect)
     {
         var (document, _) = Parse(text);
         for (var characters = max; characters > MinCharacters; characters = characters * 3 / 4)
         {
             Shorten(document, text, characters);
-            var written = DiscordMarkdown.Instance.Of(document);
+            var written = dialect.Of(document);
             if (written.Length <= max && written.Length > 0)
                 return written;
         }
 
-        // We get here when a single address is longer than the limit, or when the text shows nothing.
-        return DiscordMarkdown.Escape(TextLimit.Cut(SafeText.Lines(text), max, DiscordMarkdown.LengthOf));
+        return null;
     }
 
     /// <summary>

@@ -1,14 +1,11 @@
 using Approvals.Domain;
-using Approvals.Domain.Requests;
 
 namespace Approvals.Channels.GitHub;
 
 /// <summary>Answers GitHub, which has asked about a deployment. It is no channel that a request could name.</summary>
 public sealed class GitHubChannel(DeploymentAnswers answers, DeploymentRequests requests) : IChannel
 {
-    public string Name => ChannelNames.GitHub;
-
-    public bool IsForPeople => false;
+    public string Name => GitHubChannelType.ChannelName;
 
     public IReadOnlyList<string> DestinationsOf(Recipient recipient) => GitHubDeployment.RepositoryOf(recipient.Principal) is { } repository ? [repository] : [];
 

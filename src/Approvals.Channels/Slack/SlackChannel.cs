@@ -7,7 +7,7 @@ namespace Approvals.Channels.Slack;
 /// <summary>Notifies people in Slack, and updates the message about an approval when the approval changes or is decided.</summary>
 public sealed class SlackChannel(SlackOptions options, SlackUserDirectory directory, SlackMessenger messenger) : IAnnouncementChannel
 {
-    public string Name => "slack";
+    public string Name => SlackChannelType.ChannelName;
 
     /// <summary>True with a bot token. A message of an incoming webhook cannot be updated, because Slack returns no reference to it.</summary>
     public bool CorrectsMessages => options.BotToken is not null;

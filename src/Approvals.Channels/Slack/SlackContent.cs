@@ -22,7 +22,7 @@ public static class SlackContent
             return json;
         if (message["blocks"] is JsonArray blocks && !TextOf(json).Contains(omission, StringComparison.Ordinal))
             blocks.Add(new JsonObject { ["type"] = "section", ["text"] = SlackDialog.Plain(omission) });
-        return Rendering.Finish(Syntax.SlackJson, message.ToJsonString());
+        return Syntax.Json.Finish(message.ToJsonString());
     }
 
     /// <param name="message">A message or one of its attachments.</param>

@@ -22,7 +22,7 @@ internal static class SlackDestination
         {
             if (recipient.Mail is { } address)
                 return [Person + address];
-            if (recipient.Principal?.Kind == PrincipalKind.Group && recipient.Group?.SlackChannel is { } own)
+            if (recipient.Principal?.Kind == PrincipalKind.Group && recipient.Group?.AddressesOn(SlackChannelType.ChannelName) is [var own])
                 return [Shared + own];
             if (options.Channel is { } common)
                 return [Shared + common];

@@ -71,7 +71,7 @@ public sealed class SlackMessenger(SlackOptions options, ChannelsOptions channel
         OutgoingMessage message, bool buttons, bool isBuiltIn, CancellationToken cancellationToken)
     {
         var omission = !buttons || SlackInputs.Fit(new VoteForm(message.Approval)) ? null : "Not shown here: the full text of the inputs.";
-        return ArtifactLimit.For("slack", channels.ApproveWhenTruncated).Fit(
+        return ArtifactLimit.For(SlackChannelType.ChannelName, channels.ApproveWhenTruncated).Fit(
             limit =>
             {
                 var model = MessageModel.Of(
@@ -84,8 +84,8 @@ public sealed class SlackMessenger(SlackOptions options, ChannelsOptions channel
             written => written.Json.Length <= MaxLength);
 
         string Render(IReadOnlyDictionary<string, object?> model) => isBuiltIn
-            ? TemplateStore.RenderBuiltIn(TemplatePart.Slack, message.Template, model)
-            : templates.Render(TemplatePart.Slack, message.Template, model);
+            ? TemplateStore.RenderBuiltIn(SlackChannelType.Json, message.Template, model)
+            : templates.Render(SlackChannelType.Json, message.Template, model);
     }
 
     public Task ToWebhookAsync(OutgoingMessage message, CancellationToken cancellationToken) =>

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Approvals.Channels.Formatting;
-using Approvals.Channels.Templates.Markup;
 
 namespace Approvals.Channels.Slack;
 

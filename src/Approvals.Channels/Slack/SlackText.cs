@@ -30,7 +30,8 @@ internal static class SlackText
         yield return part.ToString();
     }
 
-    private static string Escape(string value) => value
+    /// <summary>Escapes the three characters that can start a mention, a link or a date.</summary>
+    public static string Escape(string value) => value
         .Replace("&", "&amp;", StringComparison.Ordinal)
         .Replace("<", "&lt;", StringComparison.Ordinal)
         .Replace(">", "&gt;", StringComparison.Ordinal);

@@ -1,7 +1,6 @@
 using System.Text;
 using Approvals.Channels.Minimal;
 using Approvals.Channels.Templates;
-using Approvals.Channels.Templates.Markup;
 using Approvals.Channels.Templates.Model;
 
 namespace Approvals.Channels.Teams;
@@ -16,7 +15,7 @@ public sealed class TeamsChannel(ChatWebhooks webhooks, TemplateStore templates,
 
     private readonly HttpClient client = http.CreateChannelClient();
 
-    public string Name => "teams";
+    public string Name => TeamsChannelType.ChannelName;
 
     public IReadOnlyList<string> DestinationsOf(Recipient recipient) => webhooks.DestinationsOf(recipient);
 
@@ -40,7 +39,7 @@ public sealed class TeamsChannel(ChatWebhooks webhooks, TemplateStore templates,
         {
             var card = ArtifactLimit.For(Name).Fit(
                 limit => templates.Render(
-                    TemplatePart.Teams, message.Template, MessageModel.Of(message, links.Approval, mostItems: items, limit: limit, cancellationToken: cancellationToken)),
+                    TeamsChannelType.Json, message.Template, MessageModel.Of(message, links.Approval, mostItems: items, limit: limit, cancellationToken: cancellationToken)),
                 json => message.Digest.Count > 0 || TeamsCardSize.Fits(json));
             if (TeamsCardSize.Fits(card))
                 return card;

@@ -1,23 +1,40 @@
+using Approvals.Channels.Formatting;
+using HandlebarsDotNet;
+
 namespace Approvals.Channels.Templates;
 
-/// <summary>The syntax of the text around a value. It determines how values are escaped.</summary>
-public enum Syntax
+/// <summary>
+/// The format of a <see cref="TemplatePart"/>, which determines how values are escaped. A channel whose receiver reads custom markup has a
+/// subclass in its folder.
+/// </summary>
+public abstract class Syntax
 {
-    /// <summary>HTML.</summary>
-    Html,
+    /// <summary>Plain text of several lines. Values keep their line breaks.</summary>
+    public static Syntax Text { get; } = new TextSyntax();
 
-    /// <summary>Plain text of several lines; values keep their line breaks.</summary>
-    Text,
+    /// <summary>One line, such as a subject. Line breaks in values become spaces.</summary>
+    public static Syntax Line { get; } = new LineSyntax();
 
-    /// <summary>One line, such as a subject; line breaks in values become spaces.</summary>
-    Line,
+    /// <summary>JSON for a receiver that reads no markup in strings.</summary>
+    public static Syntax Json { get; } = new JsonSyntax();
 
-    /// <summary>JSON; values are escaped for a JSON string.</summary>
-    Json,
+    /// <summary>Escapes a value, so that the receiver always reads it as text.</summary>
+    public abstract string Encode(string value);
 
-    /// <summary>JSON for Slack, where &amp;, &lt; and &gt; must be escaped too, because they form mentions and links.</summary>
-    SlackJson,
+    /// <summary>The length of a value, as the receiver counts it for its limits.</summary>
+    public virtual int LengthOf(string value) => value.Length;
 
-    /// <summary>JSON for Discord, which reads Markdown in all texts, so that its signs must be escaped too.</summary>
-    DiscordJson,
+    /// <summary>Cleans up the text that a template produced.</summary>
+    public abstract string Finish(string text);
+
+    /// <summary>Registers the helper <c>markdown</c>, and any other helper that only this syntax has.</summary>
+    public virtual void AddHelpers(IHandlebars handlebars) =>
+        handlebars.RegisterHelper("markdown", (_, arguments) => Markdown.ToText(arguments.TextAt(0), arguments.NumberAt(1)));
+
+    private sealed class LineSyntax : Syntax
+    {
+        public override string Encode(string value) => SafeText.Line(value);
+
+        public override string Finish(string text) => SafeText.Line(text);
+    }
 }

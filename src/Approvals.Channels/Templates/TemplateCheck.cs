@@ -7,6 +7,8 @@ namespace Approvals.Channels.Templates;
 /// <summary>Tests an operator's templates with all kinds of sample messages before they are used.</summary>
 internal static partial class TemplateCheck
 {
+    private const string ExampleName = $"email/{MessageTemplates.Requested}.html.hbs";
+
     /// <returns>One line for each error; empty when there is none.</returns>
     public static IReadOnlyList<string> Validate(IReadOnlyDictionary<string, string> own, IReadOnlyList<TemplateSet> sets)
     {
@@ -15,7 +17,7 @@ internal static partial class TemplateCheck
         {
             var matching = sets.Where(set => set.Knows(file)).ToList();
             if (matching.Count == 0)
-                faults.Add($"{file} is not a valid template name. Use a name such as {TemplatePart.EmailHtml.FileOf(MessageTemplates.Requested)}.");
+                faults.Add($"{file} is not a valid template name. Use a name such as {ExampleName}.");
             else if (Raw().IsMatch(source))
                 faults.Add($"{file} uses triple braces. Values are always escaped, so use double braces instead.");
         }

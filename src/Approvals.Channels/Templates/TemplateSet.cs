@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Approvals.Channels.Formatting;
-using Approvals.Channels.Templates.Markup;
 using Approvals.Domain.Notifications;
 using HandlebarsDotNet;
 
@@ -17,7 +16,6 @@ public sealed partial class TemplateSet
 {
     private readonly ConcurrentDictionary<string, HandlebarsTemplate<object, object>> compiled = new(StringComparer.Ordinal);
     private readonly IReadOnlyDictionary<string, string> sources;
-    private readonly ValueEncoder encoder;
 
     /// <summary>Created at its first use, because it compiles the partials, which would take a tenth of the time of a start.</summary>
     private readonly Lazy<IHandlebars> engine;
@@ -28,7 +26,6 @@ public sealed partial class TemplateSet
     {
         Part = part;
         this.sources = sources;
-        encoder = new ValueEncoder(part.Syntax);
         engine = new Lazy<IHandlebars>(CreateEngine);
     }
 
@@ -39,26 +36,26 @@ public sealed partial class TemplateSet
     public bool Knows(string file) => PartialIn(file) is not null || MessageTemplates.All.Any(template => Part.FileOf(template) == file);
 
     public string Render(string template, IReadOnlyDictionary<string, object?> model) =>
-        Rendering.Finish(Part.Syntax, compiled.GetOrAdd(template, name => engine.Value.Compile(Unindented(sources[Part.FileOf(name)])))(model));
+        Part.Syntax.Finish(compiled.GetOrAdd(template, name => engine.Value.Compile(Unindented(sources[Part.FileOf(name)])))(model));
 
     public string RenderSource(string source, IReadOnlyDictionary<string, object?> model) =>
-        Rendering.Finish(Part.Syntax, engine.Value.Compile(Unindented(source))(model));
+        Part.Syntax.Finish(engine.Value.Compile(Unindented(source))(model));
 
     private IHandlebars CreateEngine()
     {
         var handlebars = Handlebars.Create(new HandlebarsConfiguration
         {
-            TextEncoder = encoder,
+            TextEncoder = new ValueEncoder(Part.Syntax),
             // A misspelt variable is an error at the start. Otherwise the mail would be sent with a missing value.
             ThrowOnUnresolvedBindingExpression = true,
             FormatProvider = CultureInfo.InvariantCulture,
         });
-        handlebars.RegisterHelper("cut", (_, arguments) => Cut(TextOf(arguments[0]), NumberOf(arguments[1])));
-        handlebars.RegisterHelper("quote", (_, arguments) => Quote(TextOf(arguments[0]), TextOf(arguments[1])));
-        RegisterMarkdown(handlebars);
+        handlebars.RegisterHelper("cut", (_, arguments) => Cut(arguments.TextAt(0), arguments.NumberAt(1)));
+        handlebars.RegisterHelper("quote", (_, arguments) => Quote(arguments.TextAt(0), arguments.TextAt(1)));
+        Part.Syntax.AddHelpers(handlebars);
         handlebars.RegisterHelper("is", (output, options, context, arguments) =>
         {
-            if (TextOf(arguments[0]) == TextOf(arguments[1]))
+            if (arguments.TextAt(0) == arguments.TextAt(1))
                 options.Template(output, context);
             else
                 options.Inverse(output, context);
@@ -70,44 +67,6 @@ public sealed partial class TemplateSet
         }
 
         return handlebars;
-    }
-
-    private void RegisterMarkdown(IHandlebars handlebars)
-    {
-        switch (Part.Syntax)
-        {
-            case Syntax.Html:
-                handlebars.RegisterHelper("markdown", (output, _, arguments) => output.WriteSafeString(Markdown.ToHtml(TextOf(arguments[0]), NumberOf(arguments[1]))));
-                break;
-            case Syntax.DiscordJson:
-                handlebars.RegisterHelper("markdown", (output, _, arguments) => output.WriteSafeString(ValueEncoder.Json(Markdown.ToDiscord(TextOf(arguments[0]), NumberOf(arguments[1])))));
-                handlebars.RegisterHelper("code", (output, _, arguments) => output.WriteSafeString(ValueEncoder.Json(DiscordMarkdown.Verbatim(TextOf(arguments[0])))));
-                // The escapes for Discord's Markdown would change an address.
-                handlebars.RegisterHelper("url", (output, _, arguments) => output.WriteSafeString(ValueEncoder.Json(new Uri(TextOf(arguments[0])).AbsoluteUri)));
-                break;
-            default:
-                handlebars.RegisterHelper("markdown", (_, arguments) => Markdown.ToText(TextOf(arguments[0]), NumberOf(arguments[1])));
-                break;
-        }
-
-        if (Part == TemplatePart.Slack)
-        {
-            handlebars.RegisterHelper("formatted", (output, _, arguments) => output.WriteSafeString(SlackRichText.Of(
-            [
-                .. arguments.Length > 4 ? SlackChangeBlocks.BlocksOf(warnings: arguments[3], changes: arguments[4]) : [],
-                .. SlackArtifactBlocks.BlocksOf(ArtifactVariables.ListOf(arguments.Length > 2 ? arguments[2] : null)),
-                .. arguments.Length > 2 && arguments[0] is null ? [] : Markdown.ToBlocks(TextOf(arguments[0]), NumberOf(arguments[1])),
-            ])));
-            // Slack reads no markup in rich text, so it would show the escapes of other values.
-            handlebars.RegisterHelper("plain", (output, _, arguments) => output.WriteSafeString(ValueEncoder.Json(TextLimit.Cut(SafeText.Lines(TextOf(arguments[0])), NumberOf(arguments[1])))));
-        }
-
-        if (Part == TemplatePart.Teams)
-        {
-            handlebars.RegisterHelper("code", (output, _, arguments) =>
-                output.WriteSafeString(ValueEncoder.Json(TeamsRichText.KeepSpaces(SafeText.Lines(TextOf(arguments[0]))))));
-            handlebars.RegisterHelper("formatted", (output, _, arguments) => output.WriteSafeString(TeamsRichText.Of(TextOf(arguments[0]), NumberOf(arguments[1]))));
-        }
     }
 
     private string? PartialIn(string file)
@@ -127,13 +86,9 @@ public sealed partial class TemplateSet
     [GeneratedRegex(@"^[^\S\r\n]+(?=\{\{~?\s*#?\s*>)", RegexOptions.Multiline | RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex IndentedCall();
 
-    private string Cut(string text, int max) => TextLimit.Cut(SafeText.Lines(text), max, encoder.LengthOf);
+    private string Cut(string text, int max) => TextLimit.Cut(SafeText.Lines(text), max, Part.Syntax.LengthOf);
 
     /// <summary>Puts the mark before each line, so that a reader cannot mistake the text for a part of the template.</summary>
     private static string Quote(string text, string mark) =>
         string.Join('\n', SafeText.Lines(text).Split('\n').Select(line => (mark + line).TrimEnd()));
-
-    private static int NumberOf(object? value) => int.Parse(TextOf(value), CultureInfo.InvariantCulture);
-
-    private static string TextOf(object? value) => Convert.ToString(value, CultureInfo.InvariantCulture) ?? "";
 }

@@ -7,7 +7,6 @@ namespace Approvals.Channels.Templates;
 internal static class TemplateSources
 {
     private const string Extension = ".hbs";
-    private const string Prefix = "templates/";
 
     /// <summary>The built-in templates, which are resources of the assembly.</summary>
     public static IReadOnlyDictionary<string, string> BuiltIn { get; } = ReadBuiltIn();
@@ -30,13 +29,17 @@ internal static class TemplateSources
     private static Dictionary<string, string> ReadBuiltIn()
     {
         var assembly = Assembly.GetExecutingAssembly();
-        return assembly.GetManifestResourceNames().Where(name => name.StartsWith(Prefix, StringComparison.Ordinal)).ToDictionary(
-            name => name[Prefix.Length..],
-            name =>
+        var files = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var type in ChannelTypes.All)
+        {
+            var prefix = $"{type.GetType().Namespace}.Templates.";
+            foreach (var resource in assembly.GetManifestResourceNames().Where(name => name.StartsWith(prefix, StringComparison.Ordinal)))
             {
-                using var reader = new StreamReader(assembly.GetManifestResourceStream(name)!);
-                return reader.ReadToEnd();
-            },
-            StringComparer.Ordinal);
+                using var reader = new StreamReader(assembly.GetManifestResourceStream(resource)!);
+                files[$"{type.Name}/{resource[prefix.Length..]}"] = reader.ReadToEnd();
+            }
+        }
+
+        return files;
     }
 }

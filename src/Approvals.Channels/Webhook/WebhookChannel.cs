@@ -1,11 +1,11 @@
+using Approvals.Domain.Requests;
+
 namespace Approvals.Channels.Webhook;
 
 /// <summary>Notifies programs: the endpoint of the service, and the one that a request names as its callback.</summary>
 public sealed class WebhookChannel(WebhookOptions options, WebhookSender sender, PublicLinks links) : IChannel
 {
-    public string Name => "webhook";
-
-    public bool IsForPeople => false;
+    public string Name => ChannelNames.Webhook;
 
     /// <summary>The name of the endpoint. Its address is not stored with the delivery, because it may contain a secret.</summary>
     public IReadOnlyList<string> DestinationsOf(Recipient recipient) =>

@@ -237,11 +237,11 @@ public static class CreateRequestValidator
         errors.Add("notifyChannels", $"Must have at most {MaxNotified} channels.", when: channels.Count > MaxNotified);
         if (channels.Count > MaxNotified)
             return [];
-        for (var i = 0; i < channels.Count; i++)
+        if (defaults.KnownChannels is { } known)
         {
-            errors.Add(
-                $"notifyChannels[{i}]", $"Must be one of: {string.Join(", ", defaults.KnownChannels)}.",
-                when: !defaults.KnownChannels.Contains(channels[i], StringComparer.Ordinal));
+            var message = $"Must be one of: {string.Join(", ", known)}.";
+            for (var i = 0; i < channels.Count; i++)
+                errors.Add($"notifyChannels[{i}]", message, when: !known.Contains(channels[i], StringComparer.Ordinal));
         }
 
         return [.. channels.Select(channel => channel ?? "").Distinct(StringComparer.Ordinal)];

@@ -2,7 +2,6 @@ using Approvals.Domain.Inbox;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Requests;
 
 namespace Approvals.Domain.Notifications;
 
@@ -68,7 +67,7 @@ public sealed partial class DeliveryPlanner
     /// <summary>The channels that can send private messages, except those on which the group has a configured address.</summary>
     private IReadOnlyList<string> MemberChannelsOf(string recipient) => MaxGroupRecipients == 0 || !IsGroup(recipient) ? [] :
     [
-        .. directory.Channels.Where(channel => channel is { IsForPeople: true, Name: not ChannelNames.InApp })
+        .. directory.Channels.Where(channel => channel is { IsForPeople: true, SendsMessages: true })
             .Select(channel => channel.Name)
             .Where(channel => ReachesAlone(channel, AnyAddress) && !HasAddress(channel, recipient)),
     ];

@@ -186,15 +186,15 @@ public sealed partial class DeliveryPlanner(IRecipientDirectory directory)
     }
 
     private IEnumerable<string> ChannelsOfProgram(string recipient) =>
-        directory.Channels.Where(channel => !channel.IsForPeople && channel.Name is not (ChannelNames.Webhook or ChannelNames.InApp) && Reaches(channel.Name, recipient)).Select(channel => channel.Name);
+        directory.Channels.Where(channel => !channel.IsForPeople && Reaches(channel.Name, recipient)).Select(channel => channel.Name);
 
     /// <summary>
     /// Configured channels that reach a person and are not among the wanted ones, except those with a destination that everybody reads, because the message was
     /// meant for one person.
     /// </summary>
     private IReadOnlyList<string> FallbacksFor(string recipient, IReadOnlyList<string> wanted) => IsPerson(recipient)
-        ? [.. directory.Channels.Select(channel => channel.Name)
-            .Where(channel => channel != ChannelNames.Webhook && !wanted.Contains(channel) && ReachesAlone(channel, recipient))]
+        ? [.. directory.Channels.Where(channel => channel.IsForPeople).Select(channel => channel.Name)
+            .Where(channel => !wanted.Contains(channel) && ReachesAlone(channel, recipient))]
         : [];
 
     /// <summary>
@@ -221,7 +221,7 @@ public sealed partial class DeliveryPlanner(IRecipientDirectory directory)
         var delivery = planned.New(recipient, channel.Name, destination) with { Fallbacks = fallbacks };
         if (ObsoleteReason(channel.Name, message.Approval, message.Event, recipient, destination, delivery.IsVoteRequest) is { } reason)
             return delivery with { Status = DeliveryStatus.Dropped, Error = reason };
-        if (channel.Name == ChannelNames.InApp)
+        if (!channel.SendsMessages)
         {
             var isResolved = IsResolved(message.Approval, message.Event, recipient, delivery.IsVoteRequest, message.CreatedAt);
             return InApp(message, delivery) with { IsResolved = isResolved };

@@ -251,7 +251,7 @@ public sealed record ApprovalRequest
     /// <summary>E-mail addresses that are notified besides the approvers.</summary>
     public IReadOnlyList<string> NotifyUsers { get; init; } = [];
 
-    /// <summary>Some of <see cref="ChannelNames.All"/>.</summary>
+    /// <summary>Some of <see cref="RequestDefaults.KnownChannels"/>.</summary>
     public IReadOnlyList<string> NotifyChannels { get; init; } = [];
 
     /// <summary>The name of a configured webhook that is notified; null for none.</summary>

@@ -12,6 +12,6 @@ public sealed record RequestDefaults
     /// <summary>The channels for a request that names none.</summary>
     public IReadOnlyList<string> DefaultChannels { get; init; } = [];
 
-    /// <summary>The channels that a request may name.</summary>
-    public IReadOnlyList<string> KnownChannels { get; init; } = ChannelNames.All;
+    /// <summary>The channels that a request may name. Null accepts any name, for reading a document that was validated earlier.</summary>
+    public IReadOnlyList<string>? KnownChannels { get; init; }
 }

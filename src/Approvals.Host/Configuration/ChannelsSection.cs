@@ -1,10 +1,6 @@
 using Approvals.Application;
 using Approvals.Channels;
 using Approvals.Channels.Deliveries;
-using Approvals.Channels.Discord;
-using Approvals.Channels.Slack;
-using Approvals.Channels.Teams;
-using Approvals.Channels.Webhook;
 using Approvals.Common.Text;
 using Approvals.Domain.Principals;
 
@@ -14,17 +10,15 @@ namespace Approvals.Host.Configuration;
 public static class ChannelsSection
 {
     /// <param name="membershipTrust">What is known of people is kept at least as long as their groups are believed.</param>
-    public static ChannelsOptions Read(SectionReader section, TimeSpan membershipTrust, TimeLimits? timeLimits = null)
+    /// <param name="integrations">The options of channels whose settings are in the section <c>Integrations</c>.</param>
+    public static ChannelsOptions Read(
+        SectionReader section, TimeSpan membershipTrust, IReadOnlyList<object> integrations, TimeLimits? timeLimits = null)
     {
         var defaults = new ChannelsOptions();
         var named = section.Channels(nameof(defaults.Default));
         return new()
         {
-            Slack = SlackSection.Read(section.Section(nameof(defaults.Slack))),
-            Email = EmailSection.Read(section.Section(nameof(defaults.Email))),
-            Teams = TeamsSection.Read(section.Section(nameof(defaults.Teams))),
-            Discord = DiscordSection.Read(section.Section(nameof(defaults.Discord))),
-            Webhook = WebhookSection.Read(section.Section(nameof(defaults.Webhook))),
+            Sections = [.. ChannelTypes.All.Select(type => type.ReadSettings(section)).OfType<object>(), .. integrations],
             Groups = ReadGroups(section),
             Default = named is { Count: > 0 } ? named : defaults.Default,
             IsDefaultSet = named is { Count: > 0 },
@@ -59,89 +53,12 @@ public static class ChannelsSection
     {
         var options = new GroupOptions
         {
-            Emails = section.List(nameof(GroupOptions.Emails)),
-            SlackChannel = section.Text(nameof(GroupOptions.SlackChannel)),
-            TeamsWebhookUrl = section.SecretUrl(nameof(GroupOptions.TeamsWebhookUrl)),
-            DiscordWebhookUrl = section.SecretUrl(nameof(GroupOptions.DiscordWebhookUrl)),
+            Addresses = ChannelTypes.All.ToDictionary(type => type.Name, type => type.ReadGroupAddresses(section), StringComparer.Ordinal),
             Users = section.Principals(nameof(GroupOptions.Users)),
         };
-        foreach (var email in options.Emails.Where(email => !MailAddresses.IsAddress(email)))
-            section.AddInvalidValue(nameof(GroupOptions.Emails), email, "an email address");
         foreach (var principal in options.Users.Where(principal => !principal.IsUser))
             section.AddInvalidValue(nameof(GroupOptions.Users), principal.ToString(), "user:NAME");
         return options;
-    }
-}
-
-/// <summary>Reads the section <c>Channels:Slack</c>.</summary>
-public static class SlackSection
-{
-    public static SlackOptions Read(SectionReader section)
-    {
-        var options = new SlackOptions
-        {
-            WebhookUrl = section.SecretUrl(nameof(SlackOptions.WebhookUrl)),
-            BotToken = section.Secret(nameof(SlackOptions.BotToken)),
-            AppToken = section.Secret(nameof(SlackOptions.AppToken))?.Trim(),
-            SigningSecret = section.Secret(nameof(SlackOptions.SigningSecret)),
-            Channel = section.Text(nameof(SlackOptions.Channel)),
-            BaseUrl = section.Url(nameof(SlackOptions.BaseUrl)) ?? new SlackOptions().BaseUrl,
-            MembersAreApprovers = section.Flag(nameof(SlackOptions.MembersAreApprovers)) ?? false,
-        };
-        if (options.AppToken?.StartsWith("xapp-", StringComparison.Ordinal) == false)
-            section.AddError(nameof(SlackOptions.AppToken), "must be an app-level token, which starts with xapp-");
-        if (options is { AppToken: not null, BotToken: null })
-            section.AddError(nameof(SlackOptions.BotToken), "is missing. It is required when Channels:Slack:AppToken is set");
-        return options;
-    }
-}
-
-/// <summary>Reads the section <c>Channels:Teams</c>.</summary>
-public static class TeamsSection
-{
-    public static TeamsOptions Read(SectionReader section) => new() { WebhookUrl = section.SecretUrl(nameof(TeamsOptions.WebhookUrl)) };
-}
-
-/// <summary>Reads the section <c>Channels:Discord</c>.</summary>
-public static class DiscordSection
-{
-    public static DiscordOptions Read(SectionReader section) => new() { WebhookUrl = section.SecretUrl(nameof(DiscordOptions.WebhookUrl)) };
-}
-
-/// <summary>Reads the section <c>Channels:Webhook</c>.</summary>
-public static class WebhookSection
-{
-    public static WebhookOptions Read(SectionReader section) => new()
-    {
-        Url = section.SecretUrl(nameof(WebhookOptions.Url)),
-        SigningSecret = ReadSecret(section, nameof(WebhookOptions.SigningSecret)),
-        PreviousSigningSecret = ReadSecret(section, nameof(WebhookOptions.PreviousSigningSecret)),
-        Endpoints = section.Children(nameof(WebhookOptions.Endpoints)).ToDictionary(
-            child => child.Name, ReadEndpoint, StringComparer.OrdinalIgnoreCase),
-        AllowPrivateNetworks = section.Flag(nameof(WebhookOptions.AllowPrivateNetworks)) ?? false,
-        Timeout = section.PositiveDuration(nameof(WebhookOptions.Timeout)),
-    };
-
-    private static WebhookEndpointOptions ReadEndpoint(SectionReader section)
-    {
-        const string url = nameof(WebhookEndpointOptions.Url);
-        var options = new WebhookEndpointOptions
-        {
-            Url = section.SecretUrl(url),
-            Secret = ReadSecret(section, nameof(WebhookEndpointOptions.Secret)),
-            PreviousSecret = ReadSecret(section, nameof(WebhookEndpointOptions.PreviousSecret)),
-        };
-        if (section.Text(url) is null && section.Text(url + "_FILE") is null)
-            section.AddError(url, "is missing. Set it to the URL that receives the webhooks");
-        return options;
-    }
-
-    private static string? ReadSecret(SectionReader section, string key)
-    {
-        var secret = section.Secret(key);
-        if (secret is not null && WebhookSignature.KeyOf(secret) is null)
-            section.AddError(key, "must be valid Base64 after the whsec_ prefix (A-Z, a-z, 0-9, + and /)");
-        return secret;
     }
 }
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Approvals.Channels;
 
 namespace Approvals.Host.Configuration;
 
@@ -77,13 +78,12 @@ internal sealed class EffectiveSettings(IConfigurationRoot configuration, Servic
         "Auth:Local:Enabled" => Word(settings.Auth.LocalAccounts),
         "Auth:DevSignIn" => Word(settings.Auth.DevSignIn),
         "Cluster:DrainDelay" => string.Create(CultureInfo.InvariantCulture, $"{settings.Cluster.DrainDelay.TotalSeconds}s"),
-        "Channels:Email:Port" => Word(settings.Channels.Email.Port),
-        "Channels:Email:Security" => Word(settings.Channels.Email.Security),
         "Channels:Retention" => string.Create(CultureInfo.InvariantCulture, $"{settings.Channels.Retention.TotalDays}d"),
         "RateLimits:AnonymousPermitsPerMinute" => Word(settings.RateLimits.AnonymousPermitsPerMinute),
         "RateLimits:SignInsPerMinute" => Word(settings.RateLimits.SignInsPerMinute),
         "Connections:LimitPerAddress" => Word(settings.Connections.LimitPerAddress),
         "Logging:Format" => Word(settings.Logging.Format),
+        _ when setting.EffectiveDefault is { } effective => Word(effective(settings.Channels)),
         _ => setting.Default,
     };
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Approvals.Application;
+using Approvals.Channels;
 using Approvals.Common.Text;
 using Microsoft.Extensions.Configuration.EnvironmentVariables;
 
@@ -10,7 +11,7 @@ namespace Approvals.Host.Configuration;
 /// key that was not read is an error too, because a misspelt setting must not silently keep its default.
 /// </summary>
 /// <param name="parent">Null: this reader is at the root.</param>
-public sealed class SectionReader(IConfigurationRoot root, string path, List<string> faults, SectionReader? parent = null)
+public sealed class SectionReader(IConfigurationRoot root, string path, List<string> faults, SectionReader? parent = null) : ISettingsSection
 {
     private const string FileSuffix = "_FILE";
 
@@ -158,6 +159,14 @@ public sealed class SectionReader(IConfigurationRoot root, string path, List<str
         foreach (var section in UnreadSections(isEnvironment: false))
             faults.Add($"{section} is not a known section. Valid top-level names: {string.Join(", ", keysRead[""])}.");
     }
+
+    ISettingsSection ISettingsSection.Section(string key) => Section(key);
+
+    IReadOnlyList<ISettingsSection> ISettingsSection.Children(string key) => Children(key);
+
+    T ISettingsSection.Choice<T>(string key, T fallback) => SectionVocabulary.Choice(this, key, fallback);
+
+    Uri? ISettingsSection.AuthorityUrl(string key) => AuthoritySection.AuthorityUrl(this, key);
 
     /// <summary>Single keys at the root are left out, because the framework reads many, and the options of commands are there too.</summary>
     private List<string> UnreadSections(bool isEnvironment) =>

@@ -1,5 +1,5 @@
+using Approvals.Channels;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Requests;
 
 namespace Approvals.Host.Configuration;
 
@@ -73,8 +73,8 @@ public static class SectionVocabulary
     /// <param name="name">In lower case.</param>
     public static void CheckChannel(this SectionReader section, string key, string name)
     {
-        if (!ChannelNames.All.Contains(name))
-            section.AddInvalidValue(key, name, $"one of: {string.Join(", ", ChannelNames.All)}");
+        if (!ChannelTypes.Names.Contains(name))
+            section.AddInvalidValue(key, name, $"one of: {string.Join(", ", ChannelTypes.Names)}");
     }
 
     /// <summary>Accepts exactly one name, because Enum.TryParse also accepts numbers and lists.</summary>

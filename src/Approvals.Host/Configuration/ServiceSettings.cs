@@ -5,7 +5,6 @@ using Approvals.Application.Accounts;
 using Approvals.Application.Audit;
 using Approvals.Application.PersonalData;
 using Approvals.Channels;
-using Approvals.Channels.Email;
 using Approvals.Channels.GitHub;
 using Approvals.Http.Addresses;
 using Approvals.Http.Authentication;
@@ -28,7 +27,7 @@ public sealed class ServiceSettings
     public required ChannelsOptions Channels { get; init; }
 
     /// <summary>The GitHub App as which the service answers deployments.</summary>
-    public required GitHubOptions GitHub { get; init; }
+    public GitHubOptions GitHub => Channels.Of<GitHubOptions>();
 
     public required ClusterOptions Cluster { get; init; }
 
@@ -111,8 +110,7 @@ public sealed class ServiceSettings
             Database = database,
             Approvals = ApprovalsOptions.Read(root.Section(nameof(Approvals))),
             Auth = auth,
-            Channels = ChannelsSection.Read(root.Section(nameof(Channels)), auth.MembershipTrust, timeLimits),
-            GitHub = gitHub,
+            Channels = ChannelsSection.Read(root.Section(nameof(Channels)), auth.MembershipTrust, [gitHub], timeLimits),
             Cluster = cluster,
             Nodes = database.Provider == DatabaseOptions.Postgres ? new ApprovalsClusterSettings { Remoting = cluster.Remoting, Hocon = hocon } : null,
             RateLimits = RateLimitSection.Read(root.Section(nameof(RateLimits))),
@@ -146,7 +144,7 @@ public sealed class ServiceSettings
         string?[] warnings =
         [
             LegacyEnvironmentVariables.WarningOf(configuration), ConfigurationSources.WarningOf(configuration), root.EnvironmentWarning, settings.Auth.Jwt.Warning, settings.Auth.Scim?.Warning, settings.Nodes?.Remoting.StartupWarning,
-            settings.DataProtection.Warning, settings.LinkWarning, settings.SenderWarning, settings.Approvals.Warning,
+            settings.DataProtection.Warning, settings.LinkWarning, .. settings.ChannelWarnings, settings.Approvals.Warning,
             .. root.UnitWarnings, AdminSection.WarningOf(settings.Approvals.Admin), .. WorkloadWarnings.Of(auth),
         ];
         var misspellings = settings.MisspelledVariables.Select(variable => variable.Message).ToList();
@@ -163,13 +161,11 @@ public sealed class ServiceSettings
         ? [$"Auth:Local:RequirePasskey would lock out all local users. {obstacle} Set PublicUrl to an HTTPS URL with a host name."]
         : [];
 
-    private string? LinkWarning => PublicUrl is null && (Channels.Email.IsConfigured || Channels.Slack.IsConfigured || Channels.TeamsWebhooks.IsConfigured || Channels.DiscordWebhooks.IsConfigured)
+    private string? LinkWarning => PublicUrl is null && Channels.Configured().Any(type => type.IsForPeople && type.SendsMessages)
         ? "PublicUrl is not set, so notifications will not link to the request. Set it to the URL where users reach this server."
         : null;
 
-    private string? SenderWarning => Channels.Email is { IsConfigured: true, Sender: EmailOptions.LocalSender }
-        ? $"Channels:Email:FromEmail is missing, so emails are sent from {EmailOptions.LocalSender}, which most mail servers reject. Set it to an address in your domain."
-        : null;
+    private IEnumerable<string> ChannelWarnings => ChannelTypes.All.SelectMany(type => type.WarningsOf(Channels));
 
     private static Uri? ReadPublicUrl(SectionReader root)
     {

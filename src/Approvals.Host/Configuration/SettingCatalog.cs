@@ -1,3 +1,5 @@
+using Approvals.Channels;
+
 namespace Approvals.Host.Configuration;
 
 /// <summary>
@@ -7,7 +9,7 @@ namespace Approvals.Host.Configuration;
 public static class SettingCatalog
 {
     /// <summary>The settings by the name of their table in the reference.</summary>
-    public static IReadOnlyDictionary<string, SettingDescription[]> Tables { get; } = new Dictionary<string, SettingDescription[]>(StringComparer.Ordinal)
+    public static IReadOnlyDictionary<string, SettingDescription[]> Tables { get; } = WithChannels(new(StringComparer.Ordinal)
     {
         ["general"] =
         [
@@ -125,8 +127,9 @@ public static class SettingCatalog
         ],
         ["notifications"] =
         [
-            new("Channels:Default", "The channels for requests that do not set `notifyChannels`: any of `slack`, `email`, `webhook`, `teams`, `discord` and `in-app`."
-                + " Defaults to `in-app`, plus `email` and `slack` if they are configured."
+            new("Channels:Default",
+                $"The channels for requests that do not set `notifyChannels`: any of {ListOf(ChannelTypes.Names)}."
+                + $" Defaults to the configured channels among {ListOf(ChannelTypes.Defaults.Select(type => type.Name))}."
                 + " On a database that a version before 0.3.0 created, it defaults to `in-app` only."),
             new("Channels:MaxGroupRecipients",
                 "The largest group whose [members are notified](../operate/delivery.md#group-members) individually, up to 1000. `0` "
@@ -135,65 +138,11 @@ public static class SettingCatalog
             new("Channels:ApproveWhenTruncated",
                 "Offers Approve in Slack and email even if the message cannot [show "
                 + "everything](../reference/display.md#approve-or-review).", "false"),
-            new("Channels:Groups:NAME:Emails", "The email addresses that receive the group's notifications."),
-            new("Channels:Groups:NAME:SlackChannel", "The Slack channel that receives the group's notifications."),
-            new("Channels:Groups:NAME:TeamsWebhookUrl", "The Microsoft Teams workflow that receives the group's notifications."),
-            new("Channels:Groups:NAME:DiscordWebhookUrl", "The Discord webhook that receives the group's notifications."),
+            .. ChannelTypes.All.SelectMany(type => type.GroupSettings),
             new("Channels:Groups:NAME:Users", "The group members to notify individually, each as `user:NAME`."),
-            new("Channels:Teams:WebhookUrl", "The URL of a Microsoft Teams workflow that accepts calls from anyone."),
-            new("Channels:Discord:WebhookUrl", "The URL of a Discord webhook."),
+            .. ChannelTypes.All.Where(type => type.SettingsTable is null).SelectMany(type => type.Settings),
             new("Templates:Directory",
                 "The directory that contains your custom [message templates](../operate/delivery.md#customize-notification-templates)."),
-        ],
-        ["slack"] =
-        [
-            new("Channels:Slack:BotToken", "The bot token of your Slack app (`xoxb-…`)."),
-            new("Channels:Slack:AppToken", "The app-level token of your Slack app (`xapp-…`). Setting it enables voting buttons through Socket Mode, which needs no public URL."),
-            new("Channels:Slack:SigningSecret", "The signing secret of your Slack app. Setting it enables voting buttons through a public request URL."),
-            new("Channels:Slack:Channel", "The fallback channel for recipients who have no direct message or group channel."),
-            new("Channels:Slack:WebhookUrl", "An incoming webhook URL to use instead of a bot token. It posts to one channel, without buttons or message updates."),
-            new("Channels:Slack:BaseUrl", "The base URL of the Slack API.", "https://slack.com/api/"),
-            new("Channels:Slack:MembersAreApprovers", "Gives every workspace member, except guests, the approver role when voting in Slack.", "false"),
-        ],
-        ["email"] =
-        [
-            new("Channels:Email:Host", "The host name of the SMTP server. Setting it enables email."),
-            new("Channels:Email:Port", "The SMTP port. Defaults to `465` when `Security` is `tls`.", "587"),
-            new("Channels:Email:Security", "The encryption mode: `starttls`, `tls`, `auto` or `none`. Defaults to `tls` when `Port` is `465`.", "starttls"),
-            new("Channels:Email:User", "The user name for SMTP authentication."),
-            new("Channels:Email:Password", "The password for SMTP authentication."),
-            new("Channels:Email:OAuth:TokenFile", "The path to a file with an OAuth access token to use instead of a password. The server rereads the file each time it authenticates."),
-            new("Channels:Email:OAuth:TokenEndpoint", "The OAuth endpoint that issues access tokens for client credentials. Cannot be combined with `TokenFile`."),
-            new("Channels:Email:OAuth:ClientId", "The client ID for `TokenEndpoint`."),
-            new("Channels:Email:OAuth:ClientSecret", "The client secret for `TokenEndpoint`."),
-            new("Channels:Email:OAuth:Scope", "The scope to request from `TokenEndpoint`."),
-            new("Channels:Email:FromEmail", "The sender's email address. Defaults to `User` if that is an email address."),
-            new("Channels:Email:FromName", "The sender's display name."),
-            new("Channels:Email:AllowedDomains", "The domains that can receive email. Subdomains must be listed separately. If the list is empty, any requester can have email sent to any address."),
-            new("Channels:Email:HeloName", "The name that the server sends in the SMTP greeting. Defaults to the machine's fully qualified domain name or IP address."),
-            new("Channels:Email:Authority", "The path to a PEM file with the CAs to trust for the SMTP server, instead of the system's trust store."),
-            new("Channels:Email:Certificate", "The path to a PEM client certificate, for SMTP servers that require one."),
-            new("Channels:Email:CertificateKey", "The path to the PEM private key, if the client certificate file does not contain it."),
-            new("Channels:Email:CheckRevocation", "Checks whether the SMTP server's certificate has been revoked. If the CA is unreachable, no email is sent.", "false"),
-            new("Channels:Email:Connections", "The maximum number of concurrent SMTP connections per node.", "8"),
-            new("Channels:Email:Dkim:Domain", "The domain for DKIM signatures. Publish the public key in DNS at `SELECTOR._domainkey.DOMAIN`."),
-            new("Channels:Email:Dkim:Selector", "The DKIM selector."),
-            new("Channels:Email:Dkim:PrivateKey", "The RSA private key for DKIM signatures, in PEM format."),
-            new("Channels:Email:ConfirmLinks", "Adds approve and reject links to emails.", "false"),
-            new("Channels:Email:ConfirmWithoutSignIn", "Lets the links work without sign-in. Anyone who has the email can then vote.", "false"),
-            new("Channels:Email:ConfirmWithoutSignInUpTo", "The highest request priority that `ConfirmWithoutSignIn` applies to.", "normal"),
-            new("Channels:Email:ConfirmLifetime", "How long approve and reject links stay valid.", "7d"),
-        ],
-        ["webhooks"] =
-        [
-            new("Channels:Webhook:Url", "The URL of the `default` webhook endpoint."),
-            new("Channels:Webhook:SigningSecret", "The signing secret for the `default` endpoint: `whsec_` followed by Base64, or any other string."),
-            new("Channels:Webhook:PreviousSigningSecret", "A second signing secret for the `default` endpoint, for use during rotation."),
-            new("Channels:Webhook:Endpoints:NAME:Url", "The URL of a named endpoint, which a request can select with `callback`."),
-            new("Channels:Webhook:Endpoints:NAME:Secret", "The signing secret for the named endpoint."),
-            new("Channels:Webhook:Endpoints:NAME:PreviousSecret", "A second signing secret for the named endpoint, for use during rotation."),
-            new("Channels:Webhook:Timeout", "The timeout for one webhook call, if it should be shorter than `Channels:Delivery:SendTimeout`."),
-            new("Channels:Webhook:AllowPrivateNetworks", "Allows webhooks to private and other non-public IP addresses.", "false"),
         ],
         ["delivery"] =
         [
@@ -213,16 +162,6 @@ public static class SettingCatalog
             new("Channels:Limits:NAME:PerSecond", "The maximum number of messages per second that each node sends on the channel `NAME`."),
             new("Channels:Limits:NAME:PerRecipientPerMinute", "The maximum number of messages per minute that each node sends to one recipient on the channel `NAME`."),
             new("Channels:Retention", "How long finished notifications are kept. Must be at least `Auth:MembershipTrust`, or `0` to keep them indefinitely.", "90d"),
-        ],
-        ["github"] =
-        [
-            new("Integrations:GitHub:AppId", "The ID of your GitHub App."),
-            new("Integrations:GitHub:PrivateKey", "The app's private key, in the PEM format that GitHub provides."),
-            new("Integrations:GitHub:WebhookSecret", "The app's webhook secret. Without it, the server rejects webhooks from GitHub and relies on polling."),
-            new("Integrations:GitHub:BaseUrl", "The base URL of the GitHub API. For GitHub Enterprise Server, use `https://HOST/api/v3`.", "https://api.github.com/"),
-            new("Integrations:GitHub:Initiator", "The pattern that maps a GitHub login to a user name, such as `{login}@company.com`.", "{login}"),
-            new("Integrations:GitHub:Users:LOGIN", "The user name of the person with this GitHub login. Takes precedence over `Initiator`, also in `Auth:Workloads`."),
-            new("Integrations:GitHub:SweepInterval", "How often the server polls GitHub for events that were not delivered.", "1m"),
         ],
         ["audit"] =
         [
@@ -246,5 +185,14 @@ public static class SettingCatalog
             new("Logging:Format", "The log format: `json` or `text`. Defaults to `text` on a terminal and in the Development environment.", "json"),
             new("Logging:SlowRequest", "The duration above which a successful HTTP request is logged at the Information level.", "1s"),
         ],
-    };
+    });
+
+    private static Dictionary<string, SettingDescription[]> WithChannels(Dictionary<string, SettingDescription[]> tables)
+    {
+        foreach (var type in ChannelTypes.All.Where(type => type.SettingsTable is not null))
+            tables.Add(type.SettingsTable!, [.. type.Settings]);
+        return tables;
+    }
+
+    private static string ListOf(IEnumerable<string> names) => string.Join(", ", names.Select(name => $"`{name}`"));
 }

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Approvals.Channels;
 
 namespace Approvals.Host.Configuration;
 

@@ -1,6 +1,6 @@
 using Approvals.Application.Access;
 using Approvals.Channels;
-using Approvals.Channels.GitHub;
+using Approvals.Channels.Slack;
 using Approvals.Host.Configuration;
 
 namespace Approvals.Host.Operations;
@@ -16,6 +16,5 @@ public static class ChannelsSetup
             LocalAccounts = settings.Auth.LocalAccounts,
             NamesAreSubjects = settings.Auth is { Jwt.NameClaim: "sub" } and ({ Oidc: not null } or { Jwt.Authority: not null }),
         })
-        .AddChannels(settings.Channels, settings.PublicUrl, settings.Templates.Directory)
-        .AddGitHub(settings.GitHub);
+        .AddChannels(settings.Channels, settings.PublicUrl, settings.Templates.Directory);
 }

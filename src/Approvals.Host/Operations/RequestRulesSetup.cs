@@ -1,5 +1,6 @@
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.Setup;
+using Approvals.Channels;
 using Approvals.Domain.Requests;
 using Approvals.Host.Configuration;
 
@@ -17,6 +18,7 @@ public static class RequestRulesSetup
             DefaultTimeoutMs = (long)settings.Approvals.DefaultTimeout.TotalMilliseconds,
             DefaultTimeoutAction = settings.Approvals.DefaultTimeoutAction,
             DefaultChannels = settings.Channels.Default,
+            KnownChannels = ChannelTypes.Names,
         });
         return services.AddSingleton(provider =>
             new NewInstallationDefaults(provider.GetRequiredService<IInstallation>(), settings.Channels.DefaultOfNewInstallation));

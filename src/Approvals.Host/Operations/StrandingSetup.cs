@@ -7,6 +7,8 @@ using Approvals.Application.Setup;
 using Approvals.Application.Silence;
 using Approvals.Application.Stranding;
 using Approvals.Channels;
+using Approvals.Channels.Email;
+using Approvals.Channels.Slack;
 using Approvals.Domain.Principals;
 using Approvals.Host.Configuration;
 

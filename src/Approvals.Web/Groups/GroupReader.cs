@@ -1,6 +1,7 @@
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.People;
 using Approvals.Application.Setup;
+using Approvals.Channels;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
@@ -15,7 +16,7 @@ internal sealed class GroupReader(
     private const int PageSize = 50;
 
     /// <summary>These channels are listed even if they are not configured.</summary>
-    private static readonly string[] AlwaysListed = [ChannelNames.InApp, "email", "slack"];
+    private static readonly string[] AlwaysListed = [.. ChannelTypes.Defaults.Select(type => type.Name)];
 
     public async Task<GroupListModel> ListAsync(string search, Principal? after, CancellationToken cancellationToken)
     {
@@ -61,7 +62,7 @@ internal sealed class GroupReader(
         foreach (var channel in AlwaysListed.Union(planner.ChannelsForPeople, StringComparer.Ordinal))
         {
             var route = planner.RouteOf(group.Text, channel);
-            var reach = channel == ChannelNames.InApp
+            var reach = ChannelTypes.Find(channel) is { SendsMessages: false }
                 ? ChannelReach.InApp(channel, count)
                 : ChannelReach.Of(channel, route, approvers, limit);
             reaches.Add(reach with { IsOptional = route is not null && !defaultChannels.Contains(channel, StringComparer.Ordinal) });

@@ -1,5 +1,6 @@
 using Approvals.Application.Preferences;
 using Approvals.Application.Sessions;
+using Approvals.Channels;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Requests;
 using Approvals.Http.Addresses;
@@ -24,10 +25,10 @@ internal static class PreferencePages
     }
 
     private static async Task<IResult> Show(
-        HttpContext context, IPreferenceStore store, RequestDefaults defaults, SessionTickets sessions, TimeProvider time)
+        HttpContext context, IPreferenceStore store, SessionTickets sessions, TimeProvider time)
     {
         var preferences = await store.FindAsync(context.Person(), context.RequestAborted);
-        return Page.Of<PreferencePage>(new PreferenceModel(PreferenceForm.Of(preferences, ReaderTimeZone.OfDevice(context)), defaults.KnownChannels)
+        return Page.Of<PreferencePage>(new PreferenceModel(PreferenceForm.Of(preferences, ReaderTimeZone.OfDevice(context)), ChannelTypes.Names)
         {
             Now = time.GetUtcNow(),
             Sessions = await Part.TryAsync(sessions.OfCallerAsync(context.Person(), context.RequestAborted)),
@@ -59,14 +60,14 @@ internal static class PreferencePages
     }
 
     private static async Task<IResult> Save(
-        HttpContext context, IPreferenceStore store, PreferenceService preferenceService, RequestDefaults defaults, TimeProvider time)
+        HttpContext context, IPreferenceStore store, PreferenceService preferenceService, TimeProvider time)
     {
         if (!context.Person().CanChangePreferences)
             return TypedResults.StatusCode(StatusCodes.Status403Forbidden);
         var form = await DelegateField.ResolveAsync(context, PreferenceForm.Read(await BodyReader.ReadFormAsync(context)));
         var preferences = form.ToPreferences();
         var errors = new ValidationErrors();
-        preferences.Check(errors, defaults.KnownChannels, context.Person());
+        preferences.Check(errors, ChannelTypes.Names, context.Person());
         if (!errors.Any && await DelegateField.FindErrorAsync(context, form, time.GetUtcNow()) is { } error)
         {
             errors.Add(DelegateField.ErrorKey, error);
@@ -75,7 +76,7 @@ internal static class PreferencePages
 
         if (errors.Any)
         {
-            var again = new PreferenceModel(form, defaults.KnownChannels) { Now = time.GetUtcNow(), Errors = errors.ToErrors() };
+            var again = new PreferenceModel(form, ChannelTypes.Names) { Now = time.GetUtcNow(), Errors = errors.ToErrors() };
             return Page.Of<PreferencePage>(again, StatusCodes.Status422UnprocessableEntity);
         }
 
@@ -83,7 +84,7 @@ internal static class PreferencePages
         {
             // The page has the new version, so that the person can replace what was stored meanwhile.
             form = form with { Version = PreferenceForm.VersionOf(await store.FindAsync(context.Person(), context.RequestAborted)) };
-            var again = new PreferenceModel(form, defaults.KnownChannels) { Now = time.GetUtcNow(), IsOutdated = true };
+            var again = new PreferenceModel(form, ChannelTypes.Names) { Now = time.GetUtcNow(), IsOutdated = true };
             return Page.Of<PreferencePage>(again, StatusCodes.Status409Conflict);
         }
 

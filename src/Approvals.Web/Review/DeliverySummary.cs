@@ -1,8 +1,7 @@
 using Approvals.Application.Deliveries;
+using Approvals.Channels;
 using Approvals.Domain.Inbox;
 using Approvals.Domain.Notifications;
-using Approvals.Domain.Requests;
-using Approvals.Web.Components;
 
 namespace Approvals.Web.Review;
 
@@ -27,13 +26,14 @@ public sealed record DeliverySummary(IReadOnlyList<string> Recipients, int Other
     public static IReadOnlyList<DeliverySummary> Of(IEnumerable<DeliveryRecord> deliveries) =>
     [
         .. deliveries.Where(IsRequestMessage).GroupBy(delivery => delivery.Channel, StringComparer.Ordinal)
-            .OrderBy(channel => channel.Key == ChannelNames.InApp).ThenBy(channel => channel.Key, StringComparer.Ordinal)
+            .OrderBy(channel => ChannelTypes.Find(channel.Key) is { SendsMessages: false })
+            .ThenBy(channel => channel.Key, StringComparer.Ordinal)
             .SelectMany(channel => OfChannel(channel.Key, [.. channel])).OrderByDescending(summary => summary.IsFailure),
     ];
 
     private static bool IsRequestMessage(DeliveryRecord delivery) =>
         delivery is { Template: MessageTemplates.Requested or MessageTemplates.Reminder or MessageTemplates.Escalated }
-        && delivery.Channel != ChannelNames.Webhook
+        && ChannelTypes.Find(delivery.Channel) is not { IsForPeople: false }
         && (delivery.Status != DeliveryStatus.Dropped || delivery.LastError == DeliveryPlanner.OutOfOfficeReason);
 
     private static IEnumerable<DeliverySummary> OfChannel(string channel, List<DeliveryRecord> deliveries)
@@ -64,12 +64,7 @@ public sealed record DeliverySummary(IReadOnlyList<string> Recipients, int Other
     private static string PredicateOf(Result result, string channel, bool isPlural)
     {
         var was = isPlural ? "were" : "was";
-        var way = channel switch
-        {
-            ChannelNames.InApp => "in the app",
-            "email" => "by email",
-            _ => "in " + ChannelText.Of(channel),
-        };
+        var way = ChannelTypes.Find(channel)?.Phrase ?? $"in {channel}";
         return result switch
         {
             Result.Notified => $"{was} notified {way}.",

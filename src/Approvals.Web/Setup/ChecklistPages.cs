@@ -137,7 +137,7 @@ internal static class ChecklistPages
     }
 
     private static List<string> ChannelsOf(ChannelDirectory directory) =>
-        [.. directory.Channels.Where(channel => channel is { IsForPeople: true, Name: not ChannelNames.InApp }).Select(channel => channel.Name)];
+        [.. directory.Channels.Where(channel => channel is { IsForPeople: true, SendsMessages: true }).Select(channel => channel.Name)];
 
     private static IResult Refuse(string title, Refusal refusal)
     {

@@ -29,7 +29,7 @@ public abstract class DispatchTests(string provider) : IAsyncLifetime
         Delivery = Patient,
         Groups = new Dictionary<Principal, GroupOptions>
         {
-            [Principal.Group("security")] = new() { Emails = ["security@example.com", "soc@example.com"] },
+            [Principal.Group("security")] = GroupAddresses.Of(("email", "security@example.com"), ("email", "soc@example.com")),
         },
     };
 

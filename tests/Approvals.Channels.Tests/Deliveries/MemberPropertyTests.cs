@@ -56,7 +56,7 @@ public sealed class MemberPropertyTests
             Delivery = MemberNode.Defaults.Delivery,
             Digest = MemberNode.Defaults.Digest,
             MaxGroupRecipients = limit,
-            Groups = new Dictionary<Principal, GroupOptions> { [Groups[0]] = new() { Emails = [MailingList], SlackChannel = "C1" } },
+            Groups = new Dictionary<Principal, GroupOptions> { [Groups[0]] = GroupAddresses.Of(("email", MailingList), ("slack", "C1")) },
         });
         var users = Enumerable.Range(0, UserCount).Select(number => NewUser(random, number)).ToList();
         await StoreAsync(site, users);

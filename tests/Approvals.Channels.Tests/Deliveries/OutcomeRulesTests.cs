@@ -1,5 +1,6 @@
 using Approvals.Application.Deliveries;
 using Approvals.Channels.Deliveries;
+using Approvals.Channels.InApp;
 using Approvals.Channels.Tests.Support;
 using Approvals.Domain;
 using Approvals.Domain.Notifications;

@@ -3,7 +3,6 @@ using Approvals.Channels.Discord;
 using Approvals.Channels.Templates;
 using Approvals.Channels.Tests.Support;
 using Approvals.Domain.Notifications;
-using Approvals.Domain.Requests;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -233,7 +232,7 @@ public sealed class DiscordTests : IAsyncLifetime
     {
         NamesIn(new DiscordOptions { WebhookUrl = discord.WebhookUrl }).ShouldBe(["discord"]);
         NamesIn(new DiscordOptions()).ShouldBeEmpty();
-        ChannelNames.All.ShouldContain("discord");
+        ChannelTypes.Names.ShouldContain("discord");
     }
 
     private static string ReferenceOf(SendResult result) => result.ShouldBeOfType<SendResult.Delivered>().Reference.ShouldNotBeNull();
@@ -247,7 +246,9 @@ public sealed class DiscordTests : IAsyncLifetime
 
     private static IEnumerable<string> NamesIn(DiscordOptions options)
     {
-        using var services = new ServiceCollection().AddLogging().AddSingleton(Messages.Links).AddTemplates(null).AddChannelHttpClient().AddDiscord(options.Webhooks()).BuildServiceProvider();
+        var collection = new ServiceCollection().AddLogging().AddSingleton(Messages.Links).AddTemplates(null).AddChannelHttpClient();
+        new DiscordChannelType().AddServices(collection, new ChannelsOptions { Sections = [options] });
+        using var services = collection.BuildServiceProvider();
         return [.. services.GetServices<IChannel>().Select(channel => channel.Name)];
     }
 }

@@ -136,7 +136,7 @@ public sealed class EmailTests
         channel.DestinationsOf(new Recipient("user:ann@example.com")).ShouldBe(["ann@example.com"]);
         channel.DestinationsOf(new Recipient("user:ann")).ShouldBeEmpty();
         channel.DestinationsOf(new Recipient("group:security")).ShouldBeEmpty();
-        channel.DestinationsOf(new Recipient("group:security", new GroupOptions { Emails = ["sec@example.com", "audit@example.com"] })).ShouldBe(["sec@example.com", "audit@example.com"]);
+        channel.DestinationsOf(new Recipient("group:security", GroupAddresses.Of(("email", "sec@example.com"), ("email", "audit@example.com")))).ShouldBe(["sec@example.com", "audit@example.com"]);
         channel.DestinationsOf(new Recipient("callback:x")).ShouldBeEmpty();
     }
 

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.RegularExpressions;
+using Approvals.Channels.Discord;
 using Approvals.Channels.Formatting;
 using Approvals.Channels.Tests.Support;
 using Approvals.Common.Text;
@@ -42,13 +43,13 @@ public sealed partial class MarkdownTests
     [InlineData("2\\*3\\*4 snake_case ||x|| 1\\. one", "2\\*3\\*4 snake\\_case \\|\\|x\\|\\| 1\\. one")]
     [InlineData("@everyone <@1> :tada: <#2>", "\\@everyone \\<\\@1\\> \\:tada: \\<#2\\>")]
     [InlineData("[x]: https://example.com", "\\[x\\]: https\\://example.com")]
-    public void Discord_text_has_only_the_markup_that_Discord_supports(string markdown, string text) => Markdown.ToDiscord(markdown, Most).ShouldBe(text);
+    public void Discord_text_has_only_the_markup_that_Discord_supports(string markdown, string text) => DiscordMarkdown.From(markdown, Most).ShouldBe(text);
 
     [Fact]
     public void Discord_text_counts_markup_and_link_addresses_towards_its_limit()
     {
-        Markdown.ToDiscord(string.Concat(Enumerable.Repeat("**a** ", 100)), 100).Length.ShouldBeInRange(50, 100);
-        Markdown.ToDiscord("[a](https://example.com/" + new string('b', 200) + ")", 100).Length.ShouldBeInRange(50, 100);
+        DiscordMarkdown.From(string.Concat(Enumerable.Repeat("**a** ", 100)), 100).Length.ShouldBeInRange(50, 100);
+        DiscordMarkdown.From("[a](https://example.com/" + new string('b', 200) + ")", 100).Length.ShouldBeInRange(50, 100);
     }
 
     [Theory]
@@ -71,7 +72,7 @@ public sealed partial class MarkdownTests
         var text = new string('x', 3_000);
         Markdown.ToText(text, 1_200).ShouldEndWith(Note);
         Markdown.ToHtml(text, 1_200).ShouldContain(Note);
-        Markdown.ToDiscord(text, 1_200).ShouldEndWith(Note);
+        DiscordMarkdown.From(text, 1_200).ShouldEndWith(Note);
         Markdown.ToBlocks(text, 1_200)[^1].Runs.Single().Text.ShouldBe(Note);
         Markdown.ToText(text, 3_000).ShouldBe(text);
     }
@@ -138,7 +139,7 @@ public sealed partial class MarkdownTests
             (start + whole).ShouldContain("Deploy");
             Markdown.ToHtml(nested, Longest).ShouldContain("Deploy");
             Markdown.ToText(nested, Longest).ShouldContain("Deploy");
-            Markdown.ToDiscord(nested, Longest).ShouldContain("Deploy");
+            DiscordMarkdown.From(nested, Longest).ShouldContain("Deploy");
             Markdown.ToBlocks(nested, Longest).SelectMany(block => block.Runs).ShouldContain(run => run.Text.Contains("Deploy"));
         }
     }
@@ -173,7 +174,7 @@ public sealed partial class MarkdownTests
                 var html = Markdown.ToHtml(value, Most);
                 Tag().Matches(html).Select(tag => tag.Value).ShouldAllBe(tag => Harmless().IsMatch(tag), value);
                 HiddenCharacters.Any(WebUtility.HtmlDecode(html)).ShouldBeFalse(value);
-                var discord = Markdown.ToDiscord(value, Most);
+                var discord = DiscordMarkdown.From(value, Most);
                 Mention().IsMatch(discord).ShouldBeFalse(value);
                 HiddenCharacters.Any(discord).ShouldBeFalse(value);
             }

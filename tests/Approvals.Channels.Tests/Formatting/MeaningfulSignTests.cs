@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Approvals.Channels.Discord;
 using Approvals.Channels.Formatting;
 using Approvals.Channels.Templates;
 using Approvals.Channels.Tests.Discord;
@@ -108,7 +109,7 @@ public sealed class MeaningfulSignTests
         Markdown.ToHtml(markdown, Most).ShouldNotContain("<li");
         Markdown.ToText(markdown, Most).TrimEnd().ShouldBe(text);
         Markdown.ToBlocks(markdown, Most).ShouldAllBe(block => block.Kind == FormattedKind.Paragraph);
-        DiscordRules.SignsIn(Markdown.ToDiscord(markdown, Most)).ShouldBeEmpty();
+        DiscordRules.SignsIn(DiscordMarkdown.From(markdown, Most)).ShouldBeEmpty();
     }
 
     [Theory]

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Approvals.Channels.Formatting;
-using Approvals.Channels.Templates.Markup;
+using Approvals.Channels.Slack;
+using Approvals.Channels.Teams;
 using Approvals.Channels.Tests.Support;
 
 namespace Approvals.Channels.Tests.Formatting;

@@ -436,7 +436,7 @@ public sealed class SlackTests : IAsyncLifetime
         using var cache = new MemoryCache(new MemoryCacheOptions());
         var directory = new SlackUserDirectory(api, cache);
         var channel = new SlackChannel(Options(), directory, null!);
-        var parsed = new Recipient(recipient, groupChannel is null ? null : new GroupOptions { SlackChannel = groupChannel });
+        var parsed = new Recipient(recipient, groupChannel is null ? null : GroupAddresses.Of(("slack", groupChannel)));
         channel.DestinationsOf(parsed).ShouldBe(place is null ? [] : [place]);
     }
 

@@ -34,7 +34,7 @@ internal sealed class FakeChannel(string name) : IChannel
         _ when IsBroken => throw new InvalidOperationException("broken"),
         { Endpoint: { } endpoint } => IsForPeople ? [] : [endpoint.Length == 0 ? "default" : endpoint],
         { Mail: { } mail } => [mail],
-        { Group: { } group } => group.Emails,
+        { Group: { } group } => group.AddressesOn("email"),
         _ => [],
     };
 

@@ -4,7 +4,6 @@ using Approvals.Channels.Templates;
 using Approvals.Channels.Tests.Support;
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
-using Approvals.Domain.Requests;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -136,7 +135,7 @@ public sealed class TeamsTests : IAsyncLifetime
     {
         NamesIn(new TeamsOptions { WebhookUrl = workflow.Url }).ShouldBe(["teams"]);
         NamesIn(new TeamsOptions()).ShouldBeEmpty();
-        ChannelNames.All.ShouldContain("teams");
+        ChannelTypes.Names.ShouldContain("teams");
     }
 
     private async Task<SendResult> SendAsync(OutgoingMessage message)
@@ -147,7 +146,9 @@ public sealed class TeamsTests : IAsyncLifetime
 
     private static IEnumerable<string> NamesIn(TeamsOptions options)
     {
-        using var services = new ServiceCollection().AddLogging().AddSingleton(Messages.Links).AddTemplates(null).AddChannelHttpClient().AddTeams(options.Webhooks()).BuildServiceProvider();
+        var collection = new ServiceCollection().AddLogging().AddSingleton(Messages.Links).AddTemplates(null).AddChannelHttpClient();
+        new TeamsChannelType().AddServices(collection, new ChannelsOptions { Sections = [options] });
+        using var services = collection.BuildServiceProvider();
         return [.. services.GetServices<IChannel>().Select(channel => channel.Name)];
     }
 }

@@ -31,7 +31,7 @@ public sealed class TemplateRenderingTests
             {
                 var text = Store.Render(part, template, sample);
                 text.ShouldNotBeNullOrWhiteSpace();
-                if (part.Syntax is Syntax.Json or Syntax.SlackJson or Syntax.DiscordJson)
+                if (part.Syntax is JsonSyntax)
                     JsonElement.Parse(text).ValueKind.ShouldBe(JsonValueKind.Object);
                 if (part.Syntax == Syntax.Line)
                     text.ShouldNotContain("\n");
@@ -51,7 +51,7 @@ public sealed class TemplateRenderingTests
         {
             var text = Store.Render(part, MessageTemplates.Decided, model);
             text.ShouldContain("Review approval was skipped because an operator overrode the vote");
-            if (part.Syntax is Syntax.Json or Syntax.SlackJson or Syntax.DiscordJson)
+            if (part.Syntax is JsonSyntax)
                 JsonElement.Parse(text).ValueKind.ShouldBe(JsonValueKind.Object);
         }
     }

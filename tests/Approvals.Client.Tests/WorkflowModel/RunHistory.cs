@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Approvals.Application.Health;
 using Approvals.Client.Workflows;
 
 namespace Approvals.Client.Tests.WorkflowModel;

@@ -367,7 +367,7 @@ public sealed class DeliveryPlannerTests
         [
             new("email", IsForPeople: true, CorrectsMessages: false),
             new("slack", IsForPeople: true, CorrectsMessages: true),
-            new(ChannelNames.InApp, IsForPeople: true, CorrectsMessages: false),
+            new(ChannelNames.InApp, IsForPeople: true, CorrectsMessages: false, SendsMessages: false),
             new(ChannelNames.Webhook, IsForPeople: false, CorrectsMessages: false),
             new("github", IsForPeople: false, CorrectsMessages: false),
         ];

@@ -25,7 +25,8 @@ internal static class CreateRequests
     /// <summary>Asserts that the create request is refused with one error, which is for this field.</summary>
     public static void ShouldBeRefusedFor(this CreateApprovalRequest createRequest, string field, string message)
     {
-        var (request, errors) = CreateRequestValidator.Validate(createRequest, Rita.Self, new RequestDefaults());
+        var defaults = new RequestDefaults { KnownChannels = ["slack", "email", "webhook", "in-app"] };
+        var (request, errors) = CreateRequestValidator.Validate(createRequest, Rita.Self, defaults);
         request.ShouldBeNull();
         errors.Keys.ShouldBe([field]);
         errors[field].ShouldHaveSingleItem();

@@ -9,6 +9,7 @@ using Approvals.Api.OpenApi;
 using Approvals.Api.Reporting;
 using Approvals.Api.Requests;
 using Approvals.Api.Voting;
+using Approvals.Channels;
 using Approvals.Domain.Creation;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
@@ -171,7 +172,7 @@ public sealed class DescriptionTests(ApiHost host) : IClassFixture<ApiHost>
         Read<KeyBody>(Examples.CreateKey).Check(errors, new DateTimeOffset(2030, 1, 1, 0, 0, 0, TimeSpan.Zero));
         Read<BatchBody>(Examples.Batch).Check(errors);
 
-        Read<PersonalPreferences>(Examples.Preferences).Check(errors, new RequestDefaults().KnownChannels, Principal.User("ann"));
+        Read<PersonalPreferences>(Examples.Preferences).Check(errors, ChannelTypes.Names, Principal.User("ann"));
 
         errors.Any.ShouldBeFalse();
     }

@@ -1,4 +1,5 @@
 using Approvals.Application.PersonalData;
+using Approvals.Channels.Email;
 using Approvals.Common.Text;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;

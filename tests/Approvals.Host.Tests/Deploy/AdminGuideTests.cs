@@ -1,3 +1,6 @@
+using Approvals.Channels.Email;
+using Approvals.Channels.Slack;
+using Approvals.Channels.Webhook;
 using Approvals.Host.Configuration;
 using Approvals.Host.Tests.Support;
 

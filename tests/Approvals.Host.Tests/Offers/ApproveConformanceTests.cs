@@ -13,10 +13,10 @@ public sealed partial class ApproveConformanceTests(ApprovePlaces places) : ICla
     /// <summary>The files that write an Approve control, with the place that renders each or the reason why none must.</summary>
     private static readonly Dictionary<string, string> Controls = new(StringComparer.Ordinal)
     {
-        ["Approvals.Channels/Templates/BuiltIn/slack/_buttons.json.hbs"] = ApprovePlaces.Slack,
+        ["Approvals.Channels/Slack/Templates/_buttons.json.hbs"] = ApprovePlaces.Slack,
         ["Approvals.Channels/Slack/SlackDialog.cs"] = "a dialog that opens only from the button of a Slack message",
-        ["Approvals.Channels/Templates/BuiltIn/email/_actions.text.hbs"] = ApprovePlaces.EmailText,
-        ["Approvals.Channels/Templates/BuiltIn/email/_actions.html.hbs"] = ApprovePlaces.EmailHtml,
+        ["Approvals.Channels/Email/Templates/_actions.text.hbs"] = ApprovePlaces.EmailText,
+        ["Approvals.Channels/Email/Templates/_actions.html.hbs"] = ApprovePlaces.EmailHtml,
         ["Approvals.Web/ConfirmLinks/ConfirmLinkPage.razor"] = ApprovePlaces.Confirmation,
         ["Approvals.Web/Embedding/EmbeddedCard.razor"] = ApprovePlaces.Card,
         ["Approvals.Web/Inbox/BatchQuestion.razor"] = ApprovePlaces.Bulk,

@@ -2,6 +2,7 @@ using System.ComponentModel.DataAnnotations;
 using System.Reflection;
 using System.Text.Json;
 using Approvals.Api.OpenApi;
+using Approvals.Channels;
 using Approvals.Domain.Conditions;
 using Approvals.Domain.Json;
 using Approvals.Domain.NamedPolicies;
@@ -69,7 +70,7 @@ public sealed class RequestsReferenceTests
         var fields = Descriptions[nameof(CreateApprovalRequest)].Fields.ToDictionary(StringComparer.Ordinal);
         fields["priority"].ShouldContain(ValuesOf<Priority>());
         fields["timeoutAction"].ShouldContain(ValuesOf<TimeoutAction>());
-        fields["notifyChannels"].ShouldContain(ReferencePage.CodeList(ChannelNames.All));
+        fields["notifyChannels"].ShouldContain(ReferencePage.CodeList(ChannelTypes.Names));
     }
 
     private static string Table<T>() => Table(FieldsOf<T>(), "requests.md");

@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Globalization;
 using System.Reflection;
+using Approvals.Channels;
 using Approvals.Host.Configuration;
 using Approvals.Host.Tests.Deploy;
 using Approvals.Host.Tests.Support;

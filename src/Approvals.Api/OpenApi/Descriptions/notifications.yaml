@@ -54,7 +54,7 @@ DeliveryRecord:
     id: The ID that you use to retry the delivery.
     approvalId: The ID of the request that the notification is about. If `event` is `notice`, the ID identifies an announcement instead.
     channel: >-
-      The notification channel: `slack`, `email`, `webhook`, `in-app`, `teams` or `discord`.
+      The notification channel: one of {channels}.
     recipient: >-
       The addressee, such as a principal, `role:approver` for all approvers, or `callback:NAME` for a webhook endpoint. Null if you lack
       permission to see the recipient.
@@ -108,7 +108,7 @@ PreviewBody:
       The template to render: `approval-requested`, `approval-reminder`, `approval-escalated`, `approval-progress`, `approval-decided`,
       `approval-failed`, `approval-undelivered` or `approval-digest`.
     channel: >-
-      The channel to render for: `email`, `slack`, `teams`, `discord` or `in-app`.
+      The channel to render for: one of {channels with templates}.
     part: >-
       The part to render: `subject`, `text` or `html` for email, `json` for chat channels, or `text` for `in-app`. Defaults to all of the
       channel's parts.

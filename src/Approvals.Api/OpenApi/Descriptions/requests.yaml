@@ -57,7 +57,7 @@ CreateApprovalRequest:
     allowance: The allowance that approvers can grant. Only a [named policy](../rules/policies.md) can offer one.
     notifyUsers: Email addresses to notify in addition to the approvers.
     notifyChannels: >-
-      The notification channels: any of `slack`, `email`, `webhook`, `in-app`, `teams`, `discord`. Defaults to `Channels:Default`.
+      The notification channels: any of {channels}. Defaults to `Channels:Default`.
     callback: The name of a configured [webhook endpoint](../integrate/webhooks.md) to notify.
 
 StageSpec:

@@ -5,30 +5,23 @@ namespace Approvals.Channels.Templates.Model;
 /// <param name="ApproveWhenTruncated">True to offer Approve even if the request does not fit.</param>
 public sealed record ArtifactLimit(int Characters, bool ApproveWhenTruncated = false)
 {
+    public const int UsualCharacters = 9_000;
+
+    /// <summary>The limit for a message that belongs to no channel, such as a sample.</summary>
+    public static ArtifactLimit OfSamples { get; } = new(UsualCharacters) { Warning = 2_900 };
+
     /// <summary>The most values, if the receiver limits their number.</summary>
     public int Values { get; init; } = int.MaxValue;
 
     /// <summary>The longest warning, if the receiver limits the length of one text.</summary>
     public int Warning { get; init; } = int.MaxValue;
 
-    /// <summary>The limit for a channel, leaving room for the rest of a typical message.</summary>
-    public static ArtifactLimit For(string channel, bool approveWhenTruncated = false) => new(
-        channel switch
-        {
-            // Gmail clips a message at about 100 KB.
-            "email" => 16_000,
-            "discord" => 3_600,
-            _ => 9_000,
-        },
-        approveWhenTruncated)
-    {
-        // An embed has at most 25 fields, and the card needs ten of them.
-        Values = channel == "discord" ? 15 : int.MaxValue,
-        Warning = channel == "slack" ? 2_900 : int.MaxValue,
-    };
+    /// <summary>The <see cref="ChannelType.Limit"/> of a channel.</summary>
+    public static ArtifactLimit For(string channel, bool approveWhenTruncated = false) =>
+        ChannelTypes.All.Single(type => type.Name == channel).Limit with { ApproveWhenTruncated = approveWhenTruncated };
 
     /// <summary>False if no message has room for this many values.</summary>
-    public static bool CanShow(int values) => values * MessageFacts.CostOfLine <= For("email").Characters;
+    public static bool CanShow(int values) => ChannelTypes.All.Any(type => values * MessageFacts.CostOfLine <= type.Limit.Characters);
 
     /// <summary>The entries of a digest. A digest has no artifacts to shorten, so it gets fewer entries when no space is left.</summary>
     public int ItemsOf(int usual) => Characters == 0 ? usual / 2 : usual;

@@ -30,7 +30,7 @@ public static class MessageModel
     /// <param name="confirm">Links with which the recipient confirms a vote; null when there are none.</param>
     /// <param name="buttons">True when the message can have buttons to vote.</param>
     /// <param name="mostItems">The most items of a digest that fit into the message; the newest ones are shown.</param>
-    /// <param name="limit">The space for the request; null for the limit of a Slack message.</param>
+    /// <param name="limit">The space for the request; null for <see cref="ArtifactLimit.OfSamples"/>.</param>
     /// <param name="render">
     /// Renders the message and returns the visible text of each of its alternatives. A channel that can offer Approve must pass it.
     /// </param>
@@ -41,7 +41,7 @@ public static class MessageModel
     {
         var names = MessageNames.Of(message);
         var content = new RequestContent(message.Approval.Request, message.Notices, Markdown.Split, message.TimeZone, cancellationToken);
-        limit ??= ArtifactLimit.For("slack");
+        limit ??= ArtifactLimit.OfSamples;
         var approval = ApprovalModel.Of(message, content, limit, names);
         var supersededBy = (message.Approval as Approval.Decided)?.Decision.SupersededBy;
         var model = new Dictionary<string, object?>(StringComparer.Ordinal)
@@ -273,7 +273,15 @@ internal static class ApprovalModel
 
     /// <summary>A warning can quote a long comment. A message that has to cut it offers Review.</summary>
     private static string CutWarning(string warning, ArtifactLimit limit) =>
-        TextLimit.Cut(warning, Math.Clamp(limit.Characters, ShortestWarning, limit.Warning), piece => ValueEncoder.Slack(piece).Length);
+        TextLimit.Cut(warning, Math.Clamp(limit.Characters, ShortestWarning, limit.Warning), LengthWithEntities);
+
+    /// <summary>Some receivers count <c>&amp;</c>, <c>&lt;</c> and <c>&gt;</c> in their escaped form.</summary>
+    private static int LengthWithEntities(string text) => text.Sum(character => character switch
+    {
+        '&' => "&amp;".Length,
+        '<' or '>' => "&lt;".Length,
+        _ => 1,
+    });
 
     private static Dictionary<string, object?> StageOf(Approval approval) => new(StringComparer.Ordinal)
     {

@@ -1,5 +1,7 @@
+using Approvals.Application.Health;
 using Approvals.Application.People;
 using Approvals.Application.TwoPerson;
+using Approvals.Channels.Email;
 using Approvals.Domain.Principals;
 using Approvals.Host.Configuration;
 

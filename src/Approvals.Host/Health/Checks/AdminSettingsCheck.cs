@@ -1,3 +1,4 @@
+using Approvals.Application.Health;
 using Approvals.Application.TwoPerson;
 using Approvals.Host.Configuration;
 

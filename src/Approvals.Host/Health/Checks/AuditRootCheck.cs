@@ -1,4 +1,5 @@
 using Approvals.Application.Audit;
+using Approvals.Application.Health;
 using Approvals.Application.Signing;
 using Approvals.Domain.Json;
 using Approvals.Host.Configuration;

@@ -1,3 +1,4 @@
+using Approvals.Application.Health;
 using Approvals.Application.Maintenance;
 using Approvals.Host.Configuration;
 

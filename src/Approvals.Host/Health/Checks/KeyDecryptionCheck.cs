@@ -1,4 +1,5 @@
 using Approvals.Api.Redeeming;
+using Approvals.Application.Health;
 using Approvals.Application.Signing;
 using Approvals.Host.Auth.Sessions;
 using Approvals.Host.Configuration;

@@ -1,4 +1,5 @@
 using Approvals.Application.Accounts;
+using Approvals.Application.Health;
 using Approvals.Host.Configuration;
 
 namespace Approvals.Host.Health.Checks;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Approvals.Application.Health;
 using Approvals.Application.Maintenance;
 using Approvals.Host.Configuration;
 

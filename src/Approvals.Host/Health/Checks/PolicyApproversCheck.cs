@@ -1,3 +1,4 @@
+using Approvals.Application.Health;
 using Approvals.Application.NamedPolicies;
 using Approvals.Host.Configuration;
 

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.WebSockets;
+using Approvals.Application.Health;
 using Approvals.Channels.Slack;
 using Approvals.Host.Configuration;
 

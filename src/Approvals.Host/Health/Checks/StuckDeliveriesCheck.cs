@@ -1,5 +1,6 @@
 using System.Globalization;
 using Approvals.Application.Deliveries;
+using Approvals.Application.Health;
 using Approvals.Host.Configuration;
 
 namespace Approvals.Host.Health.Checks;

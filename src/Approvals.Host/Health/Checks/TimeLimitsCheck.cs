@@ -1,3 +1,4 @@
+using Approvals.Application.Health;
 using Approvals.Host.Configuration;
 
 namespace Approvals.Host.Health.Checks;

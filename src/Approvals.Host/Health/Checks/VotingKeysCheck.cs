@@ -1,4 +1,5 @@
 using Approvals.Application.Audit;
+using Approvals.Application.Health;
 using Approvals.Application.Keys;
 using Approvals.Host.Configuration;
 

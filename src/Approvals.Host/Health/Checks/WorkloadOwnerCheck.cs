@@ -1,3 +1,4 @@
+using Approvals.Application.Health;
 using Approvals.Host.Configuration;
 using Approvals.Http.Authentication.Workloads;
 

@@ -1,19 +1,12 @@
 using System.Globalization;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Application.Journal;
-using Approvals.Channels;
-using Approvals.Channels.Email;
-using Approvals.Channels.GitHub;
-using Approvals.Channels.Slack;
 using Approvals.Channels.Templates;
-using Approvals.Channels.Webhook;
 using Approvals.Host.Configuration;
 using Approvals.Http.Authentication;
 using Approvals.Http.Authentication.Workloads;
 using Approvals.Storage;
 using Approvals.Storage.Migrations;
-using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Approvals.Host.Operations.Commands;
@@ -21,7 +14,6 @@ namespace Approvals.Host.Operations.Commands;
 /// <summary>The checks of the command <c>doctor</c> for what is configured.</summary>
 internal static class DoctorChecks
 {
-    private const string TestText = "This is a test message from Approvals. No action is required.";
     private const long LeastFreeBytes = 1L << 30;
 
     /// <summary>Slack refuses requests that are 5 minutes off, and tokens are judged by this clock too; synchronised clocks differ by milliseconds.</summary>
@@ -29,9 +21,6 @@ internal static class DoctorChecks
 
     /// <summary>Long enough to issue a new certificate and to restart the nodes one by one.</summary>
     private static readonly TimeSpan CertificateWarningPeriod = TimeSpan.FromDays(30);
-
-    /// <summary>The same clients as in the service.</summary>
-    private static readonly IHttpClientFactory Http = new ServiceCollection().AddChannelHttpClient().BuildServiceProvider().GetRequiredService<IHttpClientFactory>();
 
     public static IEnumerable<DoctorCheck> Of(ServiceSettings settings, string? sendTo)
     {
@@ -51,47 +40,8 @@ internal static class DoctorChecks
             yield return new("identity-provider", "sign-in", "check Auth:Jwt:Authority and Auth:Oidc:Authority, and make sure that this machine can reach the identity provider", token => AuthorityAsync(authority, token));
         foreach (var issuer in WorkloadIssuer.Of(settings.Auth.Workloads))
             yield return WorkloadIssuerCheck.Of(issuer);
-        if (settings.Channels.Email is { IsConfigured: true, AllowedDomains: null })
-            yield return new("email-domains", "email domains", "set Channels:Email:AllowedDomains", _ => Task.FromResult<IReadOnlyList<Finding>>([AnyDomain]));
-        if (settings.Channels.Email.IsConfigured)
-            yield return new("email", "email", "check Channels:Email:Host, Port, Security, User, Password, FromEmail and HeloName", token => MailAsync(settings.Channels.Email, sendTo, token));
-        if (settings.Channels.Slack.BotToken is not null)
-            yield return new("slack", "slack", "check Channels:Slack:BotToken and the scopes of the Slack app", token => SlackAsync(settings.Channels, sendTo, token));
-        if (settings.Channels.Slack.WebhookUrl is not null)
-            yield return new("slack-webhook", "slack webhook", "create a new incoming webhook in Slack and update Channels:Slack:WebhookUrl", token => SlackWebhookAsync(settings.Channels.Slack, token));
-        foreach (var (channel, chats) in new[] { ("teams", settings.Channels.TeamsWebhooks), ("discord", settings.Channels.DiscordWebhooks) })
-        {
-            foreach (var (group, url) in chats.All)
-            {
-                var part = group is null ? channel : $"{channel} {group.Name}";
-                yield return new(channel, part, $"check the WebhookUrl setting for {part}, and make sure that this machine can reach the URL", token => ReachAsync(part, url, guarded: false, token));
-            }
-        }
-
-        var webhooks = settings.Channels.Webhook;
-        foreach (var name in webhooks.Endpoints.Keys.Append(WebhookOptions.Default).Where(name => webhooks.Find(name)?.Url is not null).Distinct(StringComparer.OrdinalIgnoreCase))
-        {
-            yield return new("webhook", $"webhook {name}", "check the endpoint URL, and make sure that this machine can reach it", token =>
-                ReachAsync($"webhook {name}", webhooks.Find(name)!.Url!, guarded: !webhooks.AllowPrivateNetworks, token));
-        }
-
-        if (settings.GitHub.IsConfigured)
-            yield return new("github", "github", "check Integrations:GitHub:AppId and PrivateKey, and that this machine can reach GitHub", token => GitHubAsync(settings.GitHub, token));
-
-        if (sendTo is not null && !(IsMailAddress(sendTo) ? settings.Channels.Email.IsConfigured : settings.Channels.Slack.BotToken is not null))
-            yield return new("send-to", "--send-to", "configure Channels:Email or Channels:Slack:BotToken", _ => throw new InvalidOperationException($"no channel is configured that can send to {sendTo}"));
-    }
-
-    private static Finding AnyDomain => Finding.Warning(
-        "email domains", "any requester can send email with their own content from your company's address to any recipient", "set Channels:Email:AllowedDomains to your own domains");
-
-    private static async Task<IReadOnlyList<Finding>> GitHubAsync(GitHubOptions options, CancellationToken cancellationToken)
-    {
-        var connection = new GitHubConnection(options, Http, TimeProvider.System);
-        using var cache = new MemoryCache(new MemoryCacheOptions());
-        var app = await new GitHubApi(connection, new GitHubTokens(connection, options, cache, TimeProvider.System)).AppAsync(cancellationToken);
-        var missing = string.Join(", ", app.Missing);
-        return [missing.Length == 0 ? Finding.Ok("github", $"connected as the app {app.Slug}") : Finding.Wrong("github", $"the app {app.Slug} is missing {missing}", "update the app's permissions and events on GitHub")];
+        foreach (var check in DoctorChannelChecks.Of(settings.Channels, sendTo))
+            yield return check;
     }
 
     private static IReadOnlyList<Finding> Templates(string? directory)
@@ -249,90 +199,6 @@ internal static class DoctorChecks
             ? throw new InvalidOperationException($"{authority} is not an OpenID Connect provider")
             : [Finding.Ok("sign-in", $"{authority} is reachable")];
     }
-
-    private static async Task<IReadOnlyList<Finding>> MailAsync(EmailOptions options, string? sendTo, CancellationToken cancellationToken)
-    {
-        await using var transport = new SmtpTransport(options, Http, TimeProvider.System);
-        await transport.CheckAsync(cancellationToken);
-        var ready = Finding.Ok("email", $"connected to {options.Host}:{options.Port}");
-        if (!IsMailAddress(sendTo))
-            return [ready];
-        await transport.SendAsync(new Mail($"<{Guid.NewGuid():N}@approvals>", sendTo!, "Test message") { Text = TestText, Html = $"<p>{TestText}</p>" }, cancellationToken);
-        return [ready, Finding.Ok("email", $"sent to {sendTo}")];
-    }
-
-    private static async Task<IReadOnlyList<Finding>> SlackAsync(ChannelsOptions options, string? sendTo, CancellationToken cancellationToken)
-    {
-        var slack = new SlackApi(options.Slack, Http);
-        var self = await slack.PostAsync("auth.test", new JsonObject(), cancellationToken);
-        await CheckScopesAsync(slack, cancellationToken);
-        var named = options.Groups.Values.Select(group => group.SlackChannel).Append(options.Slack.Channel).Where(channel => channel?.StartsWith('#') == true);
-        if (self.TryGetProperty("is_enterprise_install", out var isOrganisation) && isOrganisation.ValueKind == JsonValueKind.True && named.Any())
-            throw new InvalidOperationException($"the app is installed organization-wide, so use channel IDs, such as C0123456789, instead of {string.Join(", ", named.Distinct())}");
-        var ready = Finding.Ok("slack", $"the token is valid{(self.TryGetProperty("team", out var team) ? $" for {team}" : "")}");
-        if (sendTo is null || IsMailAddress(sendTo))
-            return [ready];
-        await slack.PostAsync("chat.postMessage", new JsonObject { ["channel"] = sendTo, ["text"] = TestText, ["parse"] = "none", ["link_names"] = false }, cancellationToken);
-        return [ready, Finding.Ok("slack", $"sent to {sendTo}")];
-    }
-
-    /// <summary>Makes the calls of the service about nobody and nothing. Slack looks at the scope first, so every other refusal means that the app has it.</summary>
-    private static async Task CheckScopesAsync(SlackApi slack, CancellationToken cancellationToken)
-    {
-        const string Nobody = "U00000000";
-        var nothing = new JsonObject { ["channel"] = Nobody, ["ts"] = "1.000000", ["text"] = TestText, ["parse"] = "none", ["link_names"] = false };
-        foreach (var (scope, call) in new (string, Func<Task<JsonElement>>)[]
-        {
-            ("users:read", () => slack.GetAsync("users.info", "user", Nobody, cancellationToken)),
-            ("users:read.email", () => slack.GetAsync("users.lookupByEmail", "email", "nobody@approvals.invalid", cancellationToken)),
-            ("im:write", () => slack.PostAsync("conversations.open", new JsonObject { ["users"] = Nobody }, cancellationToken)),
-            ("chat:write", () => slack.PostAsync("chat.update", nothing, cancellationToken)),
-        })
-        {
-            try
-            {
-                await call();
-            }
-            catch (SlackException refused) when (refused.Error == "missing_scope")
-            {
-                throw new InvalidOperationException($"the app is missing the {scope} scope", refused);
-            }
-            catch (SlackException)
-            {
-                // There is no such person or message.
-            }
-        }
-    }
-
-    /// <summary>Posts an empty message, which Slack refuses without showing it to anybody. What it answers tells whether the webhook exists.</summary>
-    private static async Task<IReadOnlyList<Finding>> SlackWebhookAsync(SlackOptions options, CancellationToken cancellationToken)
-    {
-        var slack = new SlackApi(options, Http);
-        try
-        {
-            await slack.PostToWebhookAsync("{}", cancellationToken);
-        }
-        catch (SlackException refused) when (refused.Error is "no_text" or "invalid_payload" or "missing_text_or_fallback_or_attachments")
-        {
-            return [Finding.Ok("slack webhook", "exists")];
-        }
-
-        return [Finding.Warning("slack webhook", "the URL is reachable, but the response does not look like it came from Slack")];
-    }
-
-    /// <summary>Sends HEAD, which no receiver takes for an event. Any answer means that the endpoint is there.</summary>
-    /// <param name="guarded">Connects to public addresses only, as deliveries do.</param>
-    private static async Task<IReadOnlyList<Finding>> ReachAsync(string part, Uri url, bool guarded, CancellationToken cancellationToken)
-    {
-        using var handler = new SocketsHttpHandler { AllowAutoRedirect = false, ConnectCallback = new GuardedConnection(allowPrivateNetworks: !guarded).ConnectAsync };
-        using var client = new HttpClient(handler);
-        using var request = new HttpRequestMessage(HttpMethod.Head, url);
-        using var response = await client.SendAsync(request, cancellationToken);
-        // Only the host, because the rest of such an address may be a secret.
-        return [Finding.Ok(part, $"{url.Host} is reachable")];
-    }
-
-    private static bool IsMailAddress(string? text) => text?.Contains('@', StringComparison.Ordinal) ?? false;
 
     private static string Text(double number) => number.ToString("0.#", CultureInfo.InvariantCulture);
 }

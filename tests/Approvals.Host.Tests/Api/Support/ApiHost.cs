@@ -19,6 +19,7 @@ using Approvals.Application.Preferences;
 using Approvals.Application.Reading;
 using Approvals.Application.Review;
 using Approvals.Application.Setup;
+using Approvals.Channels;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Host.Tests.Support;
@@ -53,7 +54,8 @@ public sealed class ApiHost : IDisposable
         var builder = WebApplication.CreateSlimBuilder();
         builder.WebHost.UseTestServer();
         builder.Logging.ClearProviders().AddProvider(Log);
-        builder.Services.AddSingleton<TimeProvider>(Time).AddSingleton(minimum).AddSingleton(defaults).AddSingleton(Recent);
+        builder.Services.AddSingleton<TimeProvider>(Time).AddSingleton(minimum).AddSingleton(Recent);
+        builder.Services.AddSingleton(defaults with { KnownChannels = ChannelTypes.Names });
         builder.Services.AddSingleton<IApprovalGateway>(World).AddSingleton<IChangeFeed>(World.Feed).AddSingleton<IApprovalReader>(Reader).AddSingleton<IRecentCreates>(Reader);
         builder.Services.AddSingleton<INotificationStore>(Deliveries).AddSingleton<IDeliveryLog>(Deliveries).AddSingleton<IPreferenceStore>(Deliveries)
             .AddSingleton<IIdempotencyKeyStore>(Deliveries).AddSingleton<ICollectedDecisions>(Deliveries);

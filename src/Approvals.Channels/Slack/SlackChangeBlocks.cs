@@ -1,7 +1,7 @@
 using System.Collections;
 using Approvals.Channels.Formatting;
 
-namespace Approvals.Channels.Templates.Markup;
+namespace Approvals.Channels.Slack;
 
 /// <summary>The warnings and changes that lead a message. They share the one rich text block that an update can replace.</summary>
 internal static class SlackChangeBlocks

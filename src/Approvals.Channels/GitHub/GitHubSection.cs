@@ -1,13 +1,12 @@
 using System.Security.Cryptography;
-using Approvals.Channels.GitHub;
 using Approvals.Domain.Principals;
 
-namespace Approvals.Host.Configuration;
+namespace Approvals.Channels.GitHub;
 
 /// <summary>Reads the section <c>Integrations:GitHub</c>.</summary>
 public static class GitHubSection
 {
-    public static GitHubOptions Read(SectionReader section)
+    public static GitHubOptions Read(ISettingsSection section)
     {
         var defaults = new GitHubOptions();
         var options = new GitHubOptions
@@ -31,7 +30,7 @@ public static class GitHubSection
         return options;
     }
 
-    private static Dictionary<string, Principal> ReadUsers(SectionReader section)
+    private static Dictionary<string, Principal> ReadUsers(ISettingsSection section)
     {
         var table = section.Section(nameof(GitHubOptions.Users));
         var users = new Dictionary<string, Principal>(StringComparer.OrdinalIgnoreCase);

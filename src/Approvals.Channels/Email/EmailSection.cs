@@ -1,15 +1,12 @@
-using Approvals.Channels;
-using Approvals.Channels.Email;
-
-namespace Approvals.Host.Configuration;
+namespace Approvals.Channels.Email;
 
 /// <summary>Reads the section <c>Channels:Email</c>.</summary>
-public static class EmailSection
+internal static class EmailSection
 {
     /// <summary>The port on which servers expect TLS from the first byte (RFC 8314).</summary>
     private const int TlsPort = 465;
 
-    public static EmailOptions Read(SectionReader section)
+    public static EmailOptions Read(ISettingsSection section)
     {
         var defaults = new EmailOptions();
         var port = section.Integer(nameof(EmailOptions.Port), 1, 65535);
@@ -46,7 +43,7 @@ public static class EmailSection
         return options;
     }
 
-    private static MailDomains? ReadDomains(SectionReader section)
+    private static MailDomains? ReadDomains(ISettingsSection section)
     {
         var names = section.List(nameof(EmailOptions.AllowedDomains));
         foreach (var name in names.Where(name => !MailDomains.IsDomain(name)))
@@ -54,7 +51,7 @@ public static class EmailSection
         return names.Count == 0 ? null : new MailDomains(names);
     }
 
-    private static EmailOAuthOptions? ReadOAuth(SectionReader section)
+    private static EmailOAuthOptions? ReadOAuth(ISettingsSection section)
     {
         if (!section.Exists)
             return null;
@@ -75,7 +72,7 @@ public static class EmailSection
         return options;
     }
 
-    private static DkimOptions? ReadDkim(SectionReader section)
+    private static DkimOptions? ReadDkim(ISettingsSection section)
     {
         if (!section.Exists)
             return null;

@@ -1,6 +1,6 @@
 using Approvals.Channels.Formatting;
 
-namespace Approvals.Channels.Templates.Markup;
+namespace Approvals.Channels.Slack;
 
 /// <summary>Puts artifacts into a Slack message.</summary>
 internal static class SlackArtifactBlocks

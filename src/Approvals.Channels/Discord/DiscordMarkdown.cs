@@ -1,7 +1,8 @@
 using System.Buffers;
 using System.Text.RegularExpressions;
+using Approvals.Channels.Formatting;
 
-namespace Approvals.Channels.Formatting;
+namespace Approvals.Channels.Discord;
 
 /// <summary>
 /// Writes Discord's dialect of Markdown. It has fewer signs than other dialects. It also has signs for mentions, emoji and hidden text, which must be
@@ -13,7 +14,11 @@ internal sealed partial class DiscordMarkdown : MarkdownText
 
     private static readonly SearchValues<char> Signs = SearchValues.Create("\\`*_~|<>[]@:.-+#");
 
-    public static DiscordMarkdown Instance { get; } = new();
+    private static readonly DiscordMarkdown Instance = new();
+
+    /// <summary>Converts Markdown to at most <paramref name="max"/> characters, including markup and URLs, which Discord counts.</summary>
+    public static string From(string markdown, int max) =>
+        Markdown.ToDialect(markdown, max, Instance) ?? Escape(TextLimit.Cut(SafeText.Lines(markdown), max, LengthOf));
 
     /// <summary>Escapes a text, so that Discord shows exactly this text and no links, mentions or emoji.</summary>
     public static string Escape(string text) => Sign().Replace(text, @"\$0");

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Approvals.Channels.Formatting;
 
-namespace Approvals.Channels.Templates.Markup;
+namespace Approvals.Channels.Teams;
 
 /// <summary>
 /// Writes formatted text as elements of an Adaptive Card. We use a TextRun, because Teams reads Markdown in a TextBlock and no markup in a TextRun.

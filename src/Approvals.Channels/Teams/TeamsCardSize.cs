@@ -3,8 +3,9 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Channels.Formatting;
+using Approvals.Channels.Templates;
 
-namespace Approvals.Channels.Templates.Markup;
+namespace Approvals.Channels.Teams;
 
 /// <summary>
 /// Keeps a card within 28 KB. Teams refuses a larger one, and nobody would notice, because the workflow has accepted it by then.
@@ -24,7 +25,7 @@ internal static class TeamsCardSize
     /// <summary>
     /// The bytes of the JSON, with the backslashes that it gets as a text within other JSON, because the workflow passes it on like that.
     /// </summary>
-    public static int Of(string json) => Encoding.UTF8.GetByteCount(ValueEncoder.Json(json));
+    public static int Of(string json) => Encoding.UTF8.GetByteCount(JsonSyntax.Escape(json));
 
     public static bool Fits(string card) => Of(card) <= MaxBytes;
 

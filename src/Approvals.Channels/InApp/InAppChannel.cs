@@ -1,6 +1,6 @@
 using Approvals.Domain.Requests;
 
-namespace Approvals.Channels;
+namespace Approvals.Channels.InApp;
 
 /// <summary>In-app notifications. The pages read them from the row of the delivery, so there is nothing to send.</summary>
 public sealed class InAppChannel : IChannel

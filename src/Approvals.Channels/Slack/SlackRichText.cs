@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Approvals.Channels.Formatting;
 
-namespace Approvals.Channels.Templates.Markup;
+namespace Approvals.Channels.Slack;
 
 /// <summary>
 /// Writes formatted text as a <c>rich_text</c> block of Slack. We do not use mrkdwn, because it has no escape for a star, an underscore or the name

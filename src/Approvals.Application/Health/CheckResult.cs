@@ -1,6 +1,4 @@
-using Approvals.Application.Health;
-
-namespace Approvals.Host.Health;
+namespace Approvals.Application.Health;
 
 /// <param name="Text">A lowercase phrase that says what the check found.</param>
 public sealed record CheckResult(CheckStatus Status, string Text)

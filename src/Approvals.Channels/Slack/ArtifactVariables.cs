@@ -1,7 +1,7 @@
 using System.Collections;
 using Approvals.Channels.Formatting;
 
-namespace Approvals.Channels.Templates;
+namespace Approvals.Channels.Slack;
 
 /// <summary>One entry of the template variable <c>approval.artifacts</c>, for the helpers that write it.</summary>
 internal sealed record ArtifactVariables(string Label, string? Notes, IReadOnlyList<string> Warnings, string? Text, string? Coverage)
