@@ -53,7 +53,7 @@ internal static class ChannelEndpoints
             : throw ProblemException.Invalid("part", $"Must be one of: {string.Join(", ", parts.Select(part => part.Name))}.");
     }
 
-    private static string TextOf(TemplateStore templates, TemplatePart part, PreviewBody body, IReadOnlyDictionary<string, object?> model)
+    private static string TextOf(TemplateStore templates, TemplatePart part, PreviewBody body, MessageModel model)
     {
         try
         {

@@ -34,7 +34,7 @@ public sealed class EmailContent(TemplateStore templates, PublicLinks links, Cha
             cancellationToken: cancellationToken);
         var text = Render(EmailChannelType.Text, model);
         var html = Render(EmailChannelType.Html, model);
-        if (MessageModel.OmissionOf(model) is { } omission)
+        if (model.ReviewReason() is { } omission)
         {
             // A custom template may not use approval.notShown.
             text = text.Contains(omission, StringComparison.Ordinal) ? text : $"{text}\n{omission}\n";
@@ -43,7 +43,7 @@ public sealed class EmailContent(TemplateStore templates, PublicLinks links, Cha
 
         return (Render(EmailChannelType.Subject, model), text, html);
 
-        string Render(TemplatePart part, IReadOnlyDictionary<string, object?> variables) =>
+        string Render(TemplatePart part, MessageModel variables) =>
             templates.Render(part, message.Template, variables);
     }
 

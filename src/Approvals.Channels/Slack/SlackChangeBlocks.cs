@@ -1,5 +1,5 @@
-using System.Collections;
 using Approvals.Channels.Formatting;
+using Approvals.Channels.Templates.Model;
 
 namespace Approvals.Channels.Slack;
 
@@ -8,28 +8,26 @@ internal static class SlackChangeBlocks
 {
     /// <param name="warnings">The template variable <c>approval.warnings</c>.</param>
     /// <param name="changes">The template variable <c>approval.changes</c>.</param>
-    public static IEnumerable<FormattedBlock> BlocksOf(object? warnings, object? changes)
+    public static IEnumerable<FormattedBlock> BlocksOf(IEnumerable<string> warnings, IEnumerable<ChangeModel> changes)
     {
-        foreach (var warning in ItemsOf<string>(warnings))
+        foreach (var warning in warnings)
             yield return Paragraph([new FormattedRun($"⚠️ {SafeText.Lines(warning)}", FormattedStyle.None, null)]);
-        List<FormattedRun> runs = [.. ItemsOf<IReadOnlyDictionary<string, object?>>(changes).SelectMany(RunsOf)];
+        List<FormattedRun> runs = [.. changes.SelectMany(RunsOf)];
         if (runs.Count > 0)
             yield return Paragraph(runs);
     }
 
-    private static IEnumerable<FormattedRun> RunsOf(IReadOnlyDictionary<string, object?> line, int index)
+    private static IEnumerable<FormattedRun> RunsOf(ChangeModel line, int index)
     {
         if (index > 0)
             yield return new FormattedRun("\n", FormattedStyle.None, null);
-        if (line["list"] is string list)
+        if (line.List is { } list)
             yield return new FormattedRun($"{list}\n", FormattedStyle.Bold, null);
-        if (line["commit"] is string commit)
+        if (line.Commit is { } commit)
             yield return new FormattedRun(commit, FormattedStyle.Code, null);
-        var text = SafeText.Lines((string)line["text"]!);
-        yield return new FormattedRun(line["commit"] is null ? text : $" {text}", FormattedStyle.None, null);
+        var text = SafeText.Lines(line.Text);
+        yield return new FormattedRun(line.Commit is null ? text : $" {text}", FormattedStyle.None, null);
     }
-
-    private static IEnumerable<T> ItemsOf<T>(object? list) => (list as IEnumerable ?? Array.Empty<object>()).OfType<T>();
 
     private static FormattedBlock Paragraph(List<FormattedRun> runs) => new(FormattedKind.Paragraph, 0, 0, [.. runs]);
 }

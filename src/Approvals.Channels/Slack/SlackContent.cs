@@ -13,12 +13,12 @@ public static class SlackContent
     /// <summary>If the request needs a review, replaces the Approve buttons of a custom template and adds the reason.</summary>
     /// <param name="json">The rendered message.</param>
     /// <param name="model">The variables with which the message was rendered.</param>
-    internal static string WithReview(string json, IReadOnlyDictionary<string, object?> model)
+    internal static string WithReview(string json, MessageModel model)
     {
-        if (MessageModel.OmissionOf(model) is not { } omission)
+        if (model.ReviewReason() is not { } omission)
             return json;
         var message = JsonNode.Parse(json)!;
-        if (!ReplaceApprove(message, (string?)model["link"]))
+        if (!ReplaceApprove(message, model.Link))
             return json;
         if (message["blocks"] is JsonArray blocks && !TextOf(json).Contains(omission, StringComparison.Ordinal))
             blocks.Add(new JsonObject { ["type"] = "section", ["text"] = SlackDialog.Plain(omission) });

@@ -77,13 +77,13 @@ public sealed class SlackMessenger(SlackOptions options, ChannelsOptions channel
                 var model = MessageModel.Of(
                     message, links.Approval, buttons: buttons, mostItems: limit.ItemsOf(MaxItems), limit: limit,
                     render: draft => [SlackContent.TextOf(Render(draft))], cancellationToken: cancellationToken);
-                if (omission is not null && model["buttons"] is true)
-                    model = MessageModel.WithReview(model, omission);
-                return (Json: SlackContent.WithReview(Render(model), model), NeedsReview: model["needsReview"] is true);
+                if (omission is not null && model.Buttons)
+                    model = model.WithReview(omission);
+                return (Json: SlackContent.WithReview(Render(model), model), model.NeedsReview);
             },
             written => written.Json.Length <= MaxLength);
 
-        string Render(IReadOnlyDictionary<string, object?> model) => isBuiltIn
+        string Render(MessageModel model) => isBuiltIn
             ? TemplateStore.RenderBuiltIn(SlackChannelType.Json, message.Template, model)
             : templates.Render(SlackChannelType.Json, message.Template, model);
     }

@@ -1,5 +1,6 @@
 using Approvals.Channels.Formatting;
 using Approvals.Channels.Templates;
+using Approvals.Channels.Templates.Model;
 using HandlebarsDotNet;
 
 namespace Approvals.Channels.Slack;
@@ -24,9 +25,13 @@ internal sealed class SlackSyntax : JsonSyntax
         List<FormattedBlock> blocks = [];
         var hasArtifacts = arguments.Length > 2;
         if (arguments.Length > 4)
-            blocks.AddRange(SlackChangeBlocks.BlocksOf(warnings: arguments[3], changes: arguments[4]));
+        {
+            var warnings = TemplateVariables.ItemsOf<string>(arguments[3]);
+            blocks.AddRange(SlackChangeBlocks.BlocksOf(warnings, TemplateVariables.ItemsOf<ChangeModel>(arguments[4])));
+        }
+
         if (hasArtifacts)
-            blocks.AddRange(SlackArtifactBlocks.BlocksOf(ArtifactVariables.ListOf(arguments[2])));
+            blocks.AddRange(SlackArtifactBlocks.BlocksOf(TemplateVariables.ItemsOf<ArtifactModel>(arguments[2])));
         if (!hasArtifacts || arguments[0] is not null)
             blocks.AddRange(Markdown.ToBlocks(arguments.TextAt(0), arguments.NumberAt(1)));
         return blocks;

@@ -27,7 +27,7 @@ public static class Samples
     private static readonly bool[] WithAndWithoutLinks = [true, false];
 
     /// <summary>The variables of all kinds of messages that a template may have to write.</summary>
-    public static IReadOnlyList<IReadOnlyDictionary<string, object?>> Of(string template)
+    public static IReadOnlyList<MessageModel> Of(string template)
     {
         Approval[] approvals = template switch
         {
@@ -46,7 +46,7 @@ public static class Samples
         _ => Pending(Typical),
     });
 
-    private static IReadOnlyDictionary<string, object?> ModelOf(OutgoingMessage message, bool linked) => linked
+    private static MessageModel ModelOf(OutgoingMessage message, bool linked) => linked
         ? MessageModel.Of(message, id => $"https://approvals.example.com/approvals/{id}", new ConfirmLinks("https://approvals.example.com/r/t?verdict=approve", "https://approvals.example.com/r/t?verdict=reject"), buttons: true)
         : MessageModel.Of(message, _ => null);
 

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Approvals.Channels.Formatting;
+using Approvals.Channels.Templates.Model;
 using Approvals.Domain.Notifications;
 using HandlebarsDotNet;
 
@@ -35,11 +36,15 @@ public sealed partial class TemplateSet
 
     public bool Knows(string file) => PartialIn(file) is not null || MessageTemplates.All.Any(template => Part.FileOf(template) == file);
 
-    public string Render(string template, IReadOnlyDictionary<string, object?> model) =>
-        Part.Syntax.Finish(compiled.GetOrAdd(template, name => engine.Value.Compile(Unindented(sources[Part.FileOf(name)])))(model));
+    public string Render(string template, MessageModel model) =>
+        Render(compiled.GetOrAdd(template, name => Compile(sources[Part.FileOf(name)])), model);
 
-    public string RenderSource(string source, IReadOnlyDictionary<string, object?> model) =>
-        Part.Syntax.Finish(engine.Value.Compile(Unindented(source))(model));
+    public string RenderSource(string source, MessageModel model) => Render(Compile(source), model);
+
+    private HandlebarsTemplate<object, object> Compile(string source) => engine.Value.Compile(Unindented(source));
+
+    private string Render(HandlebarsTemplate<object, object> template, MessageModel model) =>
+        Part.Syntax.Finish(template(new TemplateVariables(model)));
 
     private IHandlebars CreateEngine()
     {

@@ -1,5 +1,6 @@
 using Approvals.Application.Timers;
 using Approvals.Channels.Formatting;
+using Approvals.Channels.Templates.Model;
 using Microsoft.Extensions.Logging;
 
 namespace Approvals.Channels.Templates;
@@ -40,18 +41,18 @@ public sealed class TemplateStore
         nextPoll = this.time.GetUtcNow() + PollInterval;
     }
 
-    public string Render(TemplatePart part, string template, IReadOnlyDictionary<string, object?> model)
+    public string Render(TemplatePart part, string template, MessageModel model)
     {
         Poll();
         return current.Of(part).Render(template, model);
     }
 
     /// <summary>Writes a message with the built-in template, for a receiver that does not take what the operator's own makes.</summary>
-    public static string RenderBuiltIn(TemplatePart part, string template, IReadOnlyDictionary<string, object?> model) => BuiltIn.Value.Of(part).Render(template, model);
+    public static string RenderBuiltIn(TemplatePart part, string template, MessageModel model) => BuiltIn.Value.Of(part).Render(template, model);
 
     /// <summary>Renders a template that is not stored, as a preview for its author.</summary>
     /// <exception cref="TemplateException">The template has an error.</exception>
-    public string RenderSource(TemplatePart part, string source, IReadOnlyDictionary<string, object?> model)
+    public string RenderSource(TemplatePart part, string source, MessageModel model)
     {
         if (TemplateCheck.ValidateSource(source) is { } fault)
             throw new TemplateException([fault]);

@@ -165,7 +165,7 @@ public sealed class EmailTests
         var approval = Messages.Pending();
         var links = (await issuer.IssueAsync(Messages.About(approval), default)).ShouldNotBeNull();
 
-        links.Approve.ShouldMatch("^https://approvals.example.com/r/[A-Za-z0-9_-]{43}\\?verdict=approve$");
+        links.Approve.ShouldNotBeNull().ShouldMatch("^https://approvals.example.com/r/[A-Za-z0-9_-]{43}\\?verdict=approve$");
         var token = links.Approve.Split('/')[^1].Split('?')[0];
         tokens.Kept.Single().Key.ShouldBe(ConfirmLinkIssuer.DigestOf(token));
         tokens.Kept.Single().Key.ShouldNotContain(token);

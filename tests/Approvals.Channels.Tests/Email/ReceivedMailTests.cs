@@ -1,6 +1,7 @@
 using Approvals.Channels.Email;
 using Approvals.Channels.Formatting;
 using Approvals.Channels.Templates;
+using Approvals.Channels.Templates.Model;
 using Approvals.Channels.Tests.Support;
 using Approvals.Domain.Notifications;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -99,7 +100,7 @@ public sealed class ReceivedMailTests(MailServers servers) : IClassFixture<MailS
         return (await servers.Mail.NextAsync()).HeaderNames;
     }
 
-    private static IReadOnlyDictionary<string, object?> ModelOf(OutgoingMessage message) => Channels.Templates.Model.MessageModel.Of(message, Messages.Links.Approval);
+    private static MessageModel ModelOf(OutgoingMessage message) => MessageModel.Of(message, Messages.Links.Approval);
 
     /// <summary>Makes line ends equal, because the transport may change them.</summary>
     private static string Normal(string text) => text.ReplaceLineEndings("\n").TrimEnd();

@@ -105,7 +105,7 @@ internal static class Messages
             sent.ShouldContain($"Requests not listed here: {message.Digest.Count - 10}.");
     }
 
-    public static IReadOnlyDictionary<string, object?> ModelOf(OutgoingMessage message) =>
+    public static MessageModel ModelOf(OutgoingMessage message) =>
         MessageModel.Of(message, Links.Approval, new ConfirmLinks(Page + "/r/t?verdict=approve", Page + "/r/t?verdict=reject"), buttons: true);
 
     private static NotificationKind KindOf(string template) => template switch

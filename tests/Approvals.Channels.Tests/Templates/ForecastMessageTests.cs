@@ -50,7 +50,7 @@ public sealed class ForecastMessageTests
         var card = SlackMessenger.PresentStateOf(Messages.About(approval, destination: "dm:ann@example.com"));
 
         card.Template.ShouldBe(MessageTemplates.Progress);
-        Messages.ModelOf(card)["happening"]
+        Messages.ModelOf(card).Happening
             .ShouldBe("The CFO stage is now open, because nobody objected in the previous stage before its deadline");
     }
 

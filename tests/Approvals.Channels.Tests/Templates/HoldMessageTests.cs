@@ -54,7 +54,7 @@ public sealed class HoldMessageTests
     {
         Create(Automatic with { Initiator = Principal.User("dana"), Callback = "ci" })
             .ShouldBe(["Requested callback:ci", $"Held {Requester}", "Held user:dana"]);
-        Messages.ModelOf(Message(NotificationKind.Held))["progressLine"]
+        Messages.ModelOf(Message(NotificationKind.Held)).ProgressLine
             .ShouldBe("It has its approvals, and is on hold until the freeze (“Database outage”) is lifted.");
 
         Lift().ShouldBe([$"Decided {Requester}", "Decided user:dana", "Decided callback:ci"]);
@@ -66,7 +66,7 @@ public sealed class HoldMessageTests
         Create(Automatic with { ValidForMs = 60_000 });
 
         Run(new ApprovalCommand.RunDueTimers(), Now.AddHours(1)).ShouldBe([$"Decided {Requester}"]);
-        Messages.ModelOf(Message(NotificationKind.Decided))["happening"].ShouldBe("Rejected because it was on hold for too long");
+        Messages.ModelOf(Message(NotificationKind.Decided)).Happening.ShouldBe("Rejected because it was on hold for too long");
     }
 
     [Fact]
@@ -78,7 +78,7 @@ public sealed class HoldMessageTests
     {
         Create(Scheduled with { WaitsForMs = 60_000 });
 
-        Messages.ModelOf(Message(NotificationKind.Decided))["happening"]
+        Messages.ModelOf(Message(NotificationKind.Decided)).Happening
             .ShouldBe("Rejected because the requester can't wait until the hold ends");
     }
 
@@ -111,7 +111,7 @@ public sealed class HoldMessageTests
         Approve();
         var card = SlackMessenger.PresentStateOf(Message(NotificationKind.Requested));
 
-        Messages.ModelOf(card)["buttons"].ShouldBe(false);
+        Messages.ModelOf(card).Buttons.ShouldBe(false);
         foreach (var text in Parts.Select(part => Render(part, card)))
         {
             text.ShouldContain("It has its approvals");
@@ -137,7 +137,7 @@ public sealed class HoldMessageTests
         var message = Messages.About(Messages.Pending(Scheduled));
         var text = Render(TemplatePart.EmailText, message).Replace("1 Feb 2026", shown, StringComparison.Ordinal);
 
-        MessageModel.Of(message, Messages.Links.Approval, buttons: true, render: _ => [text])["needsReview"].ShouldBe(needsReview);
+        MessageModel.Of(message, Messages.Links.Approval, buttons: true, render: _ => [text]).NeedsReview.ShouldBe(needsReview);
     }
 
     [Fact]

@@ -69,7 +69,7 @@ public sealed class MarkTests
             Stages = [new Stage("review", [new Rule([Principal.Parse(one), Principal.Parse(two), Principal.Parse(three)], 2)])],
         });
         var model = Messages.ModelOf(Messages.About(approval));
-        ((IReadOnlyDictionary<string, object?>)model["approval"]!)["waitingOn"].ShouldBe(waitingOn);
+        model.Approval.WaitingOn.ShouldBe(waitingOn);
         var names = waitingOn.Split(", ");
         WebUtility.HtmlDecode(Store.Render(TemplatePart.Slack, MessageTemplates.Requested, model))
             .ShouldContain($"Waiting for {names[0]}, {names[1]} and {names[2]}.");

@@ -43,7 +43,7 @@ public sealed class MessageWordingTests
         var request = Messages.Request with { Stages = [new Stage(null, [new Rule([], 1)]), .. Messages.Request.Stages] };
         var message = Messages.About(Messages.Pending(request));
 
-        Messages.ModelOf(message)["progressLine"].ShouldBe("Stage 1 of 2: 0 of 1 approval. Waiting for any approver.");
+        Messages.ModelOf(message).ProgressLine.ShouldBe("Stage 1 of 2: 0 of 1 approval. Waiting for any approver.");
         foreach (var part in Bodies)
             Render(part, message).ShouldNotContain("stage 1", Case.Sensitive);
     }

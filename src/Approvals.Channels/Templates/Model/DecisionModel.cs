@@ -10,37 +10,61 @@ namespace Approvals.Channels.Templates.Model;
 /// <summary>
 /// The variables about a decision, as docs/reference/message-templates.md describes them. A revocation replaces the decision.
 /// </summary>
-internal static class DecisionModel
+public sealed record DecisionModel
 {
     private const int MaxSkippedText = 1000;
 
     /// <summary>The comments of many approvers get as much room as the longest reason.</summary>
     private const int MaxReason = 4000;
 
+    public required string Outcome { get; init; }
+
+    public required string Title { get; init; }
+
+    public required bool Approved { get; init; }
+
+    public required string Cause { get; init; }
+
+    public required string How { get; init; }
+
+    public required string By { get; init; }
+
+    public required string? Reason { get; init; }
+
+    public required string? Skipped { get; init; }
+
+    public required string? Inputs { get; init; }
+
+    public required string? Start { get; init; }
+
+    public required DisplayTime At { get; init; }
+
+    public required DisplayTime? Until { get; init; }
+
     /// <returns>Null while the request is pending.</returns>
-    public static Dictionary<string, object?>? Of(OutgoingMessage message, ShownNames names)
+    internal static DecisionModel? Of(OutgoingMessage message, ShownNames names)
     {
         if (message.Approval is not Approval.Decided approval)
             return null;
 
         var summary = message.Summarize();
         var latest = summary.LatestDecision!;
-        var isApproved = approval is { Decision.Outcome: Outcome.Approved, Revocation: null };
+        var isApproved = approval is { Decision.Outcome: Domain.Outcome.Approved, Revocation: null };
         var people = approval.Revocation is { } revocation ? [revocation.By] : approval.Decision.By;
-        return new(StringComparer.Ordinal)
+        return new DecisionModel
         {
-            ["outcome"] = latest.Changes is null ? latest.Title.ToLowerInvariant() : "rejected",
-            ["title"] = latest.Title,
-            ["approved"] = isApproved,
-            ["cause"] = approval.Decision.Cause.ToString().ToLowerInvariant(),
-            ["how"] = latest.How.ToText(names),
-            ["by"] = string.Join(", ", people.Select(names.Text)),
-            ["reason"] = latest.Reason is { } reason ? TextLimit.Cut(reason.ToText(names), MaxReason) : null,
-            ["skipped"] = approval.Revocation is null ? SkippedStagesOf(approval) : null,
-            ["inputs"] = isApproved ? InputsOf(approval) : null,
-            ["start"] = summary.LastingStart,
-            ["at"] = DisplayTime.Of(latest.At, message.TimeZone),
-            ["until"] = isApproved && approval.ValidUntil is { } end ? DisplayTime.Of(end, message.TimeZone) : null,
+            Outcome = latest.Changes is null ? latest.Title.ToLowerInvariant() : "rejected",
+            Title = latest.Title,
+            Approved = isApproved,
+            Cause = approval.Decision.Cause.ToString().ToLowerInvariant(),
+            How = latest.How.ToText(names),
+            By = string.Join(", ", people.Select(names.Text)),
+            Reason = latest.Reason is { } reason ? TextLimit.Cut(reason.ToText(names), MaxReason) : null,
+            Skipped = approval.Revocation is null ? SkippedStagesOf(approval) : null,
+            Inputs = isApproved ? InputsOf(approval) : null,
+            Start = summary.LastingStart,
+            At = DisplayTime.Of(latest.At, message.TimeZone),
+            Until = isApproved && approval.ValidUntil is { } end ? DisplayTime.Of(end, message.TimeZone) : null,
         };
     }
 

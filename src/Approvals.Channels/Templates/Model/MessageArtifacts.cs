@@ -9,7 +9,7 @@ namespace Approvals.Channels.Templates.Model;
 /// <summary>The artifacts of a request as a message includes them: verbatim, as far as they fit.</summary>
 /// <param name="Items">The template variables of each included artifact.</param>
 /// <param name="NotShown">A sentence that says how much is missing; null if nothing is.</param>
-public sealed record MessageArtifacts(List<object?> Items, string? NotShown)
+public sealed record MessageArtifacts(IReadOnlyList<ArtifactModel> Items, string? NotShown)
 {
     private const int MaxName = 80;
 
@@ -21,16 +21,14 @@ public sealed record MessageArtifacts(List<object?> Items, string? NotShown)
     {
         var all = content.Artifacts;
         var excerpts = ArtifactExcerpts.Fit(all.Select(fact => fact.Artifact), limit.Characters, Cost);
-        var items = excerpts.Zip(all, object? (excerpt, fact) => new Dictionary<string, object?>(StringComparer.Ordinal)
-        {
-            ["label"] = LabelOf(fact),
+        var items = excerpts.Zip(all, (excerpt, fact) => new ArtifactModel(
+            Label: LabelOf(fact),
             // Custom templates written for 0.6.0 have no other variable that includes the coverage.
-            ["summary"] = LineOf([excerpt.Summary, excerpt.Coverage, .. excerpt.Notes]),
-            ["notes"] = LineOf([excerpt.Summary, .. excerpt.Notes]),
-            ["coverage"] = LineOf([excerpt.Coverage]),
-            ["warnings"] = excerpt.Warnings.Select(SafeText.Line).ToList<object?>(),
-            ["text"] = ArtifactText.Of(excerpt) is { Length: > 0 } text ? text : null,
-        }).ToList();
+            Summary: LineOf([excerpt.Summary, excerpt.Coverage, .. excerpt.Notes]),
+            Notes: LineOf([excerpt.Summary, .. excerpt.Notes]),
+            Coverage: LineOf([excerpt.Coverage]),
+            Warnings: [.. excerpt.Warnings.Select(SafeText.Line)],
+            Text: ArtifactText.Of(excerpt) is { Length: > 0 } text ? text : null)).ToList();
         if (excerpts.Count == all.Count && excerpts.All(excerpt => excerpt.IsComplete))
             return new MessageArtifacts(items, null);
 

@@ -6,18 +6,14 @@ namespace Approvals.Channels.Templates.Model;
 internal static class MessageChanges
 {
     /// <returns>Null if the request has no such lines, or if the message has no space left.</returns>
-    public static List<object?>? Of(RequestContent content, ArtifactLimit limit)
+    public static List<ChangeModel>? Of(RequestContent content, ArtifactLimit limit)
     {
         var lines = content.KeyValues.Select(value => value.Change).OfType<ChangeLine>().ToList();
         if (lines.Count == 0 || limit.Characters == 0)
             return null;
-        return [.. lines.Select((line, index) => VariablesOf(line, isFirst: index == 0 || lines[index - 1].Label != line.Label))];
+        return [.. lines.Select((line, index) => ModelOf(line, isFirst: index == 0 || lines[index - 1].Label != line.Label))];
     }
 
-    private static Dictionary<string, object?> VariablesOf(ChangeLine line, bool isFirst) => new(StringComparer.Ordinal)
-    {
-        ["list"] = isFirst && line.Commit is not null ? line.Label : null,
-        ["commit"] = line.Commit,
-        ["text"] = line.Text,
-    };
+    private static ChangeModel ModelOf(ChangeLine line, bool isFirst) =>
+        new(List: isFirst && line.Commit is not null ? line.Label : null, line.Commit, line.Text);
 }

@@ -34,7 +34,8 @@ internal static class MessageFacts
     /// <summary>All values if they fit, and otherwise the first few.</summary>
     /// <param name="withChanges">False to leave out the lines of <see cref="MessageChanges"/>.</param>
     /// <returns>The lines in groups, and how many values they leave out; null if these are all.</returns>
-    public static (List<object?> Groups, string? More) All(RequestContent content, ArtifactLimit limit, bool withChanges = true)
+    public static (List<IReadOnlyList<ValueLine>> Groups, string? More) All(
+        RequestContent content, ArtifactLimit limit, bool withChanges = true)
     {
         var values = KeyValuesOf(content, withChanges).Concat(content.OtherValues).ToList();
         // If a message is too long without any artifact, the verified facts and their warnings take the space of the values.
@@ -43,13 +44,13 @@ internal static class MessageFacts
         var fits = values.Count <= limit.Values
             && values.Sum(value => CostOfLine + Math.Min(value.Name.Length, MaxName) + value.Text.Length) <= limit.Characters;
         var (lines, more) = fits ? (values.ConvertAll(LineOf), null) : First(content, withArtifacts: false, withChanges);
-        return ([.. lines.Chunk(GroupSize).Select(group => group.ToList())], more);
+        return ([.. lines.Chunk(GroupSize)], more);
     }
 
     /// <summary>At most eight lines, which a custom template can put into one Slack section.</summary>
     /// <param name="withArtifacts">True to add a line for each artifact, for custom templates that do not use <c>approval.artifacts</c>.</param>
     /// <returns>The lines, and how many values they leave out; null if these are all.</returns>
-    public static (List<object?> Shown, string? More) First(RequestContent content, bool withArtifacts, bool withChanges = true)
+    public static (List<ValueLine> Shown, string? More) First(RequestContent content, bool withArtifacts, bool withChanges = true)
     {
         var keyValues = KeyValuesOf(content, withChanges);
         var artifacts = withArtifacts ? content.Artifacts : [];
@@ -63,13 +64,12 @@ internal static class MessageFacts
     private static List<NamedValue> KeyValuesOf(RequestContent content, bool withChanges) =>
         [.. content.KeyValues.Where(value => withChanges || value.Change is null)];
 
-    private static object? LineOf(NamedValue value) => Line(value.Name, Short(value.Text, MaxValue));
+    private static ValueLine LineOf(NamedValue value) => Line(value.Name, Short(value.Text, MaxValue));
 
-    private static object? LineOf(ArtifactFact fact) =>
+    private static ValueLine LineOf(ArtifactFact fact) =>
         Line(fact.Name.Length > 0 ? fact.Name : fact.Artifact.Format, StartOf(ArtifactText.Of(fact.Artifact)));
 
-    private static Dictionary<string, object?> Line(string name, string value) =>
-        new(StringComparer.Ordinal) { ["name"] = ShortName(name), ["value"] = value };
+    private static ValueLine Line(string name, string value) => new(ShortName(name), value);
 
     private static string StartOf(string artifact)
     {

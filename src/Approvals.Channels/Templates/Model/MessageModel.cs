@@ -2,13 +2,11 @@ using System.Text.Json;
 using Approvals.Channels.Formatting;
 using Approvals.Common.Text;
 using Approvals.Domain;
-using Approvals.Domain.Agreement;
 using Approvals.Domain.Inputs;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
-using Approvals.Domain.Requests;
 using Approvals.Domain.Silence;
 using Approvals.Facts.Naming;
 using Approvals.Facts.Offers;
@@ -16,14 +14,62 @@ using Approvals.Facts.Offers;
 namespace Approvals.Channels.Templates.Model;
 
 /// <summary>
-/// The variables of templates, which docs/reference/message-templates.md describes. A template can use only these names and values.
-/// A variable without a value is null, so that a template can test it with <c>{{#if decision}}</c>,
-/// while an unknown name is an error.
+/// The variables of a template. Each public property is a variable with its name in camel case, so <c>Approval.Heading</c> is
+/// <c>{{approval.heading}}</c>. Custom templates depend on these names, which docs/reference/message-templates.md describes.
 /// </summary>
-public static class MessageModel
+public sealed record MessageModel
 {
     /// <summary>The usual maximum number of items in a digest. Chats that limit the size of a message get fewer.</summary>
     private const int DefaultMaxItems = 40;
+
+    public required string Event { get; init; }
+
+    /// <summary>A sentence about the event, without the period.</summary>
+    public required string Happening { get; init; }
+
+    public required string? ProgressLine { get; init; }
+
+    public required DisplayTime UpdatedAt { get; init; }
+
+    public required string? Note { get; init; }
+
+    public required string? Problem { get; init; }
+
+    public required bool LostVote { get; init; }
+
+    /// <summary>True if the message asks its recipient for a vote.</summary>
+    public required bool Asks { get; init; }
+
+    public required bool Buttons { get; init; }
+
+    /// <summary>True if Review must replace Approve.</summary>
+    public required bool NeedsReview { get; init; }
+
+    public required ApprovalModel Approval { get; init; }
+
+    public required RecipientModel Recipient { get; init; }
+
+    public required string? Link { get; init; }
+
+    /// <summary>The URL of the request that superseded this one.</summary>
+    public required string? Newer { get; init; }
+
+    public required string? ChangesLink { get; init; }
+
+    public required ConfirmLinks? Confirm { get; init; }
+
+    public required DisplayTime? Deadline { get; init; }
+
+    public required DecisionModel? Decision { get; init; }
+
+    public required ResultModel? Result { get; init; }
+
+    /// <summary>The total number of a digest's entries.</summary>
+    public required int Count { get; init; }
+
+    public required IReadOnlyList<DigestItemModel> Items { get; init; }
+
+    public required string? MoreItems { get; init; }
 
     /// <param name="message">The message.</param>
     /// <param name="link">Returns the page of an approval; null when the service has no public address.</param>
@@ -34,9 +80,9 @@ public static class MessageModel
     /// <param name="render">
     /// Renders the message and returns the visible text of each of its alternatives. A channel that can offer Approve must pass it.
     /// </param>
-    public static IReadOnlyDictionary<string, object?> Of(
+    public static MessageModel Of(
         OutgoingMessage message, Func<Guid, string?> link, ConfirmLinks? confirm = null, bool buttons = false, int mostItems = DefaultMaxItems,
-        ArtifactLimit? limit = null, Func<IReadOnlyDictionary<string, object?>, IReadOnlyList<string>>? render = null,
+        ArtifactLimit? limit = null, Func<MessageModel, IReadOnlyList<string>>? render = null,
         CancellationToken cancellationToken = default)
     {
         var names = MessageNames.Of(message);
@@ -44,55 +90,46 @@ public static class MessageModel
         limit ??= ArtifactLimit.OfSamples;
         var approval = ApprovalModel.Of(message, content, limit, names);
         var supersededBy = (message.Approval as Approval.Decided)?.Decision.SupersededBy;
-        var model = new Dictionary<string, object?>(StringComparer.Ordinal)
+        var model = new MessageModel
         {
-            ["event"] = Word(message.Event),
-            ["happening"] = EventSentence.Of(message, names),
-            ["progressLine"] = ProgressLine.Of(message, names),
-            ["updatedAt"] = DisplayTime.Of(message.Approval.UpdatedAt, message.TimeZone),
-            ["note"] = string.IsNullOrWhiteSpace(message.Note) ? null : message.Note,
-            ["problem"] = message.Problem,
-            ["lostVote"] = message.IsAboutLostVote,
-            ["asks"] = IsVoteRequest(message),
-            ["buttons"] = buttons && message.Approval is Approval.Pending { Ready: null },
-            ["needsReview"] = false,
-            ["approval"] = approval,
-            ["recipient"] = new Dictionary<string, object?>(StringComparer.Ordinal) { ["name"] = NameOf(message.Recipient, names), ["principal"] = message.Recipient },
-            ["link"] = message.CanOpen ? link(message.ApprovalId) : null,
-            ["newer"] = message.CanOpen && supersededBy is { } newer ? link(newer) : null,
-            ["changesLink"] = OffersChanges(message) && link(message.ApprovalId) is { } page ? page + "/request-changes" : null,
-            ["confirm"] = confirm is null ? null : ConfirmOf(confirm.Approve, confirm.Reject),
-            ["deadline"] = (message.Approval as Approval.Pending)?.Deadline is { } deadline ? DisplayTime.Of(deadline, message.TimeZone) : null,
-            ["decision"] = DecisionModel.Of(message, names),
-            ["result"] = ResultModel.Of(message, names),
-            ["count"] = message.Digest.Count,
-            ["items"] = message.Digest.TakeLast(mostItems)
-                .Select(item => ItemOf(item, link, names, message.TimeZone, cancellationToken)).ToList<object?>(),
-            ["moreItems"] = message.Digest.Count > mostItems ? $"and {message.Digest.Count - mostItems} more" : null,
+            Event = Word(message.Event),
+            Happening = EventSentence.Of(message, names),
+            ProgressLine = Model.ProgressLine.Of(message, names),
+            UpdatedAt = DisplayTime.Of(message.Approval.UpdatedAt, message.TimeZone),
+            Note = string.IsNullOrWhiteSpace(message.Note) ? null : message.Note,
+            Problem = message.Problem,
+            LostVote = message.IsAboutLostVote,
+            Asks = IsVoteRequest(message),
+            Buttons = buttons && message.Approval is Approval.Pending { Ready: null },
+            NeedsReview = false,
+            Approval = approval,
+            Recipient = new RecipientModel(NameOf(message.Recipient, names), message.Recipient),
+            Link = message.CanOpen ? link(message.ApprovalId) : null,
+            Newer = message.CanOpen && supersededBy is { } newer ? link(newer) : null,
+            ChangesLink = OffersChanges(message) && link(message.ApprovalId) is { } page ? page + "/request-changes" : null,
+            Confirm = confirm,
+            Deadline = (message.Approval as Approval.Pending)?.Deadline is { } deadline ? DisplayTime.Of(deadline, message.TimeZone) : null,
+            Decision = DecisionModel.Of(message, names),
+            Result = ResultModel.Of(message, names),
+            Count = message.Digest.Count,
+            Items = [.. message.Digest.TakeLast(mostItems).Select(item => ItemOf(item, link, names, message.TimeZone, cancellationToken))],
+            MoreItems = message.Digest.Count > mostItems ? $"and {message.Digest.Count - mostItems} more" : null,
         };
-        if (render is null || !(model["buttons"] is true || confirm is not null))
+        if (render is null || !(model.Buttons || confirm is not null))
             return model;
         var omission = render(model).Select(text => ApproveOffer.Of(content, text).Omission).FirstOrDefault(text => text is not null);
         var signInReason = SignInRule.ReviewReasonOf(message.Approval.Request);
-        approval["notShown"] ??= omission ?? signInReason;
+        model = model.WithOmission(omission ?? signInReason);
         if (signInReason is null && (omission is null || limit.ApproveWhenTruncated))
             return model;
-        model["needsReview"] = true;
-        model["confirm"] = confirm is null ? null : ConfirmOf(link(message.ApprovalId), confirm.Reject);
-        return model;
+        return model with { NeedsReview = true, Confirm = confirm is null ? null : confirm with { Approve = link(message.ApprovalId) } };
     }
 
     /// <summary>The variables of a message that offers Review instead of Approve, for a reason that only its channel knows.</summary>
-    public static IReadOnlyDictionary<string, object?> WithReview(IReadOnlyDictionary<string, object?> model, string omission)
-    {
-        var approval = new Dictionary<string, object?>((IReadOnlyDictionary<string, object?>)model["approval"]!, StringComparer.Ordinal);
-        approval["notShown"] ??= omission;
-        return new Dictionary<string, object?>(model, StringComparer.Ordinal) { ["approval"] = approval, ["needsReview"] = true };
-    }
+    public MessageModel WithReview(string omission) => WithOmission(omission) with { NeedsReview = true };
 
     /// <summary>The sentence that says what a message leaves out, if it must offer Review instead of Approve; otherwise null.</summary>
-    public static string? OmissionOf(IReadOnlyDictionary<string, object?> model) =>
-        model["needsReview"] is true ? (string?)((IReadOnlyDictionary<string, object?>)model["approval"]!)["notShown"] : null;
+    public string? ReviewReason() => NeedsReview ? Approval.NotShown : null;
 
     /// <summary>
     /// Whether the message asks its recipient for a vote. This is false for the requester and for others who are only informed.
@@ -114,22 +151,22 @@ public static class MessageModel
     private static string NameOf(string recipient, ShownNames names) =>
         Principal.TryParse(recipient, out var principal) ? names.Text(principal) : recipient[(recipient.IndexOf(':', StringComparison.Ordinal) + 1)..];
 
-    private static Dictionary<string, object?> ConfirmOf(string? approve, string reject) =>
-        new(StringComparer.Ordinal) { ["approve"] = approve, ["reject"] = reject };
+    private MessageModel WithOmission(string? omission) =>
+        this with { Approval = Approval with { NotShown = Approval.NotShown ?? omission } };
 
-    private static Dictionary<string, object?> ItemOf(
+    private static DigestItemModel ItemOf(
         OutgoingMessage item, Func<Guid, string?> link, ShownNames names, NamedTimeZone zone, CancellationToken cancellationToken) =>
-        new(StringComparer.Ordinal)
+        new()
         {
-            ["event"] = Word(item.Event),
-            ["happening"] = EventSentence.Of(item, names),
-            ["asks"] = IsVoteRequest(item),
-            ["title"] = RequestName.Of(item.Approval).Title,
-            ["heading"] = RequestName.Of(item.Approval).Line,
-            ["warning"] = IsVoteRequest(item) ? RequestWarnings.Of(item.Approval.Request, cancellationToken) : null,
-            ["progressLine"] = ProgressLine.Of(item, names),
-            ["link"] = item.CanOpen ? link(item.ApprovalId) : null,
-            ["deadline"] = (item.Approval as Approval.Pending)?.Deadline is { } deadline ? DisplayTime.Of(deadline, zone) : null,
+            Event = Word(item.Event),
+            Happening = EventSentence.Of(item, names),
+            Asks = IsVoteRequest(item),
+            Title = RequestName.Of(item.Approval).Title,
+            Heading = RequestName.Of(item.Approval).Line,
+            Warning = IsVoteRequest(item) ? RequestWarnings.Of(item.Approval.Request, cancellationToken) : null,
+            ProgressLine = Model.ProgressLine.Of(item, names),
+            Link = item.CanOpen ? link(item.ApprovalId) : null,
+            Deadline = (item.Approval as Approval.Pending)?.Deadline is { } deadline ? DisplayTime.Of(deadline, zone) : null,
         };
 
     private static string Word(Approvals.Domain.Preferences.NotificationKind kind) => JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString());
@@ -204,96 +241,4 @@ internal static class EventSentence
         var line = TextLimit.Cut(SafeText.Line(Credentials.Mask(text)), MaxComment);
         return $"\u201c{(line.EndsWith('.') && !line.EndsWith("..", StringComparison.Ordinal) ? line[..^1] : line)}\u201d";
     }
-}
-
-/// <summary>The variables about an approval, as docs/reference/message-templates.md describes them.</summary>
-internal static class ApprovalModel
-{
-    private const int MaxGroupName = 100;
-    private const int ShortestWarning = 600;
-
-    /// <summary>The characters of a description that doesn't fit.</summary>
-    private const int StartOfDescription = 1_200;
-
-    public static Dictionary<string, object?> Of(OutgoingMessage message, RequestContent content, ArtifactLimit limit, ShownNames names)
-    {
-        var approval = message.Approval;
-        var request = approval.Request;
-        var summary = message.Summarize();
-        var progress = summary.Progress;
-        var artifacts = MessageArtifacts.Of(content, limit);
-        var (facts, moreFacts) = MessageFacts.First(content, withArtifacts: true);
-        var (values, moreValues) = MessageFacts.First(content, withArtifacts: false);
-        var (valueGroups, omittedValues) = MessageFacts.All(content, limit);
-        var changes = MessageChanges.Of(content, limit);
-        var (otherGroups, omittedOthers) = changes is null
-            ? (valueGroups, omittedValues)
-            : MessageFacts.All(content, limit, withChanges: false);
-        var name = MessageVerification.Quote(RequestName.Of(approval));
-        return new(StringComparer.Ordinal)
-        {
-            ["id"] = approval.Id.ToString(),
-            ["revision"] = approval.Revision,
-            ["status"] = ApprovalView.StatusOf(approval).ToString().ToLowerInvariant(),
-            ["title"] = name.Title,
-            ["heading"] = name.Line,
-            ["description"] = string.IsNullOrWhiteSpace(request.Description) ? null : Credentials.Mask(request.Description).TrimEnd().TrimStart('\r', '\n'),
-            ["descriptionLimit"] = Math.Max(StartOfDescription, content.Description.Length <= limit.Characters ? limit.Characters : 0),
-            ["requester"] = names.Text(request.Requester),
-            ["startedBy"] = OriginText.StarterOf(request, names),
-            ["starters"] = approval is Approval.Pending ? StartersView.SummaryOf(request) : null,
-            ["verified"] = MessageVerification.Of(content.Facts.Verified, limit),
-            ["warnings"] = content.RequestWarnings.Select(warning => CutWarning(warning, limit)).ToList<object?>(),
-            ["policy"] = OriginText.RulesOf(request),
-            ["workflow"] = request.WorkflowId,
-            ["priority"] = request.Priority.ToString().ToLowerInvariant(),
-            ["urgent"] = request.Priority >= Priority.High,
-            ["critical"] = request.Priority == Priority.Critical,
-            ["stage"] = request.Stages.Count > 1 ? StageOf(approval) : null,
-            ["approved"] = progress.Quorum.Approved,
-            ["required"] = progress.Quorum.Required,
-            ["progress"] = progress.Count,
-            ["waitingOn"] = ProgressLine.WaitingOn(progress, names),
-            ["source"] = SourceLink.Of(request),
-            ["timeout"] = summary.AtDeadline(WithPlainGroups(message.Forecast), withNames: false).ToString(),
-            ["needsInputs"] = new VoteForm(approval).IsNeeded,
-            ["facts"] = facts,
-            ["moreFacts"] = moreFacts,
-            ["values"] = values,
-            ["moreValues"] = moreValues,
-            ["valueGroups"] = valueGroups,
-            ["omittedValues"] = omittedValues,
-            ["changes"] = changes,
-            ["otherValueGroups"] = otherGroups,
-            ["omittedOtherValues"] = omittedOthers,
-            ["artifacts"] = artifacts.Items,
-            ["notShown"] = artifacts.NotShown,
-        };
-    }
-
-    /// <summary>A warning can quote a long comment. A message that has to cut it offers Review.</summary>
-    private static string CutWarning(string warning, ArtifactLimit limit) =>
-        TextLimit.Cut(warning, Math.Clamp(limit.Characters, ShortestWarning, limit.Warning), LengthWithEntities);
-
-    /// <summary>Some receivers count <c>&amp;</c>, <c>&lt;</c> and <c>&gt;</c> in their escaped form.</summary>
-    private static int LengthWithEntities(string text) => text.Sum(character => character switch
-    {
-        '&' => "&amp;".Length,
-        '<' or '>' => "&lt;".Length,
-        _ => 1,
-    });
-
-    private static Dictionary<string, object?> StageOf(Approval approval) => new(StringComparer.Ordinal)
-    {
-        ["name"] = approval.OpenStage.Name ?? $"stage {approval.Stage + 1}",
-        ["number"] = approval.Stage + 1,
-        ["of"] = approval.Request.Stages.Count,
-    };
-
-    /// <summary>Templates put the forecast into chat markup, where a group name could be a link or a mention.</summary>
-    private static SilenceOutcome? WithPlainGroups(SilenceOutcome? forecast) =>
-        forecast is null || forecast.Groups.All(IsPlain) ? forecast : forecast with { Groups = [] };
-
-    private static bool IsPlain(Principal group) =>
-        group.Name.Length <= MaxGroupName && group.Name.All(letter => char.IsLetterOrDigit(letter) || letter is ' ' or '-' or '_' or '.');
 }

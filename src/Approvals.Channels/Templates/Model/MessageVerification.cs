@@ -13,27 +13,16 @@ internal static class MessageVerification
     /// <summary>The length of a value in a message that has no space left. A commit hash still fits.</summary>
     private const int ShortestText = 64;
 
-    public static Dictionary<string, object?>? Of(VerifiedFacts? verified, ArtifactLimit limit)
+    public static VerifiedModel? Of(VerifiedFacts? verified, ArtifactLimit limit)
     {
         if (verified is null)
             return null;
+        var isLabeled = verified.PlatformName is not null;
         var claims = (limit.Characters == 0 ? verified.KeyClaimsWithin(ShortestText) : verified.KeyClaims)
-            .Select(object? (claim) => new Dictionary<string, object?>(StringComparer.Ordinal)
-            {
-                ["name"] = HiddenCharacters.MarkLine(claim.Name),
-                ["value"] = HiddenCharacters.MarkLine(claim.Text),
-                ["labeled"] = verified.PlatformName is not null,
-            })
+            .Select(claim => new ClaimLine(HiddenCharacters.MarkLine(claim.Name), HiddenCharacters.MarkLine(claim.Text), isLabeled))
             .ToList();
-        return new(StringComparer.Ordinal)
-        {
-            ["heading"] = verified.Heading,
-            ["platform"] = verified.PlatformName,
-            ["issuer"] = verified.Issuer,
-            ["claims"] = claims,
-            ["claimGroups"] = claims.Chunk(GroupSize).Select(object? (group) => group.ToList()).ToList(),
-            ["omitted"] = verified.Omission,
-        };
+        return new VerifiedModel(
+            verified.Heading, verified.PlatformName, verified.Issuer, claims, [.. claims.Chunk(GroupSize)], verified.Omission);
     }
 
     /// <summary>In plain text, each line of the verified facts starts with a check mark, which many other symbols resemble.</summary>

@@ -9,28 +9,40 @@ using Approvals.Domain.Reporting;
 namespace Approvals.Channels.Templates.Model;
 
 /// <summary>The variables about a result, as docs/reference/message-templates.md describes them.</summary>
-internal static class ResultModel
+public sealed record ResultModel
 {
+    public required string Title { get; init; }
+
+    public required bool Succeeded { get; init; }
+
+    public required string Report { get; init; }
+
+    public required string? ExitCode { get; init; }
+
+    public required string? Message { get; init; }
+
+    public required DisplayTime At { get; init; }
+
     /// <returns>Null if no result was reported. While a later attempt runs, only the message about the failure has a result.</returns>
-    public static Dictionary<string, object?>? Of(OutgoingMessage message, ShownNames names)
+    internal static ResultModel? Of(OutgoingMessage message, ShownNames names)
     {
         if (message.Approval is not Approval.Decided { Result: { } result } approval)
             return null;
         if (approval.CurrentResult is null && message.Template != MessageTemplates.Failed)
             return null;
-        return new(StringComparer.Ordinal)
+        return new ResultModel
         {
-            ["title"] = result.Outcome.ToString(),
-            ["succeeded"] = result.Outcome == ResultOutcome.Succeeded,
-            ["report"] = SentenceOf(message, result, names),
-            ["exitCode"] = result.ExitCode?.ToString(CultureInfo.InvariantCulture),
-            ["message"] = string.IsNullOrWhiteSpace(result.Message) ? null : Credentials.Mask(result.Message).Trim(),
-            ["at"] = DisplayTime.Of(result.At, message.TimeZone),
+            Title = result.Outcome.ToString(),
+            Succeeded = result.Outcome == ResultOutcome.Succeeded,
+            Report = SentenceOf(message, result, names),
+            ExitCode = result.ExitCode?.ToString(CultureInfo.InvariantCulture),
+            Message = string.IsNullOrWhiteSpace(result.Message) ? null : Credentials.Mask(result.Message).Trim(),
+            At = DisplayTime.Of(result.At, message.TimeZone),
         };
     }
 
     /// <summary>A delayed failure names the later attempt. It is still sent, because an equal failure notifies nobody.</summary>
-    public static string SentenceOf(OutgoingMessage message, ReportedResult result, ShownNames names)
+    internal static string SentenceOf(OutgoingMessage message, ReportedResult result, ShownNames names)
     {
         var summary = message.Summarize();
         var requester = names.Text(message.Approval.Request.Requester);

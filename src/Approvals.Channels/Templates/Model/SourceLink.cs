@@ -4,7 +4,7 @@ using Approvals.Domain.Requests;
 namespace Approvals.Channels.Templates.Model;
 
 /// <summary>The link of a request, usually to its CI run. The requester chooses the URL, so the label always shows its host.</summary>
-internal static class SourceLink
+public sealed record SourceLink(string Url, string Label)
 {
     /// <summary>The URL counts toward the 6,000 characters of a Discord message.</summary>
     private const int MaxUrl = 400;
@@ -13,7 +13,7 @@ internal static class SourceLink
     private const int MaxHost = 64;
 
     /// <returns>Null if the request has no link, or if the link contains a secret or does not fit every channel.</returns>
-    public static Dictionary<string, object?>? Of(ApprovalRequest request)
+    internal static SourceLink? Of(ApprovalRequest request)
     {
         if (request.Link is not { } link || Credentials.Mask(link) != link || !Uri.TryCreate(link, UriKind.Absolute, out var parsed))
             return null;
@@ -22,6 +22,6 @@ internal static class SourceLink
         var isPlainHost = parsed.UserInfo.Length == 0 && parsed.Host.Length <= MaxHost && parsed.Host.All(char.IsAscii);
         if (!isPlainHost || url.Length > MaxUrl)
             return null;
-        return new(StringComparer.Ordinal) { ["url"] = url, ["label"] = "View on " + parsed.Host };
+        return new SourceLink(url, "View on " + parsed.Host);
     }
 }
