@@ -74,6 +74,7 @@ public sealed class ServerProcess : IAsyncDisposable
         var start = new ProcessStartInfo(Command[0], [.. Command.Skip(1), "--urls", Url])
         {
             WorkingDirectory = Folder,
+            UseShellExecute = false,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };

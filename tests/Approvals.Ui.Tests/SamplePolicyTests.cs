@@ -50,7 +50,8 @@ public sealed class SamplePolicyTests(SqliteTestSite site)
         home.Delete(recursive: true);
     }
 
-    private static async Task<JsonElement> SendAsync(ServerProcess server, string token, HttpMethod method, string path, object? body = null)
+    private static async Task<JsonElement> SendAsync(
+        ServerProcess server, string token, HttpMethod method, string path, object? body = null)
     {
         using var http = new HttpClient();
         using var request = new HttpRequestMessage(method, server.Url + path) { Content = body is null ? null : JsonContent.Create(body) };

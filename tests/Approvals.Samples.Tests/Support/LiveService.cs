@@ -36,15 +36,15 @@ public sealed class LiveService : IAsyncLifetime
     /// <param name="hostAssembly">A <see cref="ReleasedServer"/>.</param>
     public static async Task WithReleasedAsync(string hostAssembly, Func<LiveService, Task> test)
     {
-        var server = new LiveService { HostAssembly = hostAssembly };
+        var released = new LiveService { HostAssembly = hostAssembly };
         try
         {
-            await server.InitializeAsync();
-            await test(server);
+            await released.InitializeAsync();
+            await test(released);
         }
         finally
         {
-            await server.DisposeAsync();
+            await released.DisposeAsync();
         }
     }
 
