@@ -50,7 +50,8 @@ public sealed class PersonalPageTests(SqliteTestSite site)
         await Expect(olf.Page.GetByText("Must not mention the person")).ToBeVisibleAsync();
         await EraseAsync(olf, "Has left");
         await Expect(olf.Page.GetByText("The person was removed from 1 request.")).ToBeVisibleAsync();
-        await Expect(olf.Page.GetByRole(AriaRole.Link, new() { Name = pending })).ToBeVisibleAsync();
+        await Expect(olf.Page.GetByRole(AriaRole.Link, new() { Name = "Ask again" }))
+            .ToHaveAttributeAsync("href", $"/approvals/{pending}");
         (await site.ReadAsync(decided)).GetProperty("title").GetString().ShouldBe("(erased)");
     }
 
