@@ -247,7 +247,7 @@ public sealed class ChannelPoolTests : TestKit
         {
             // Time is advanced repeatedly, because the actors set their timers after the sending began, and the channel pauses after the hanging
             // senders were stopped.
-            Scheduler.Advance(services.Options.Delivery.Lease);
+            AdvanceUntilLeased(services.Options.Delivery.Lease);
             return queue.Outcomes.Count == 1;
         });
     }
@@ -263,7 +263,7 @@ public sealed class ChannelPoolTests : TestKit
         Post(email, 3);
         await Eventually.Async(() =>
         {
-            Scheduler.Advance(TimeSpan.FromSeconds(0.25));
+            AdvanceUntilLeased(TimeSpan.FromSeconds(0.25));
             SignalDue(email);
             return queue.Outcomes.Count == 3;
         });
@@ -286,7 +286,7 @@ public sealed class ChannelPoolTests : TestKit
         startsWell = _ => true;
         await Eventually.Async(() =>
         {
-            Scheduler.Advance(TimeSpan.FromSeconds(36));
+            AdvanceUntilLeased(TimeSpan.FromSeconds(36));
             SignalDue(email);
             return queue.Outcomes.Count == 2;
         });
@@ -437,6 +437,9 @@ public sealed class ChannelPoolTests : TestKit
         channel.Answer = (_, _) => answer.Task;
         return answer;
     }
+
+    /// <summary>Stops the time once the due deliveries are leased. Otherwise, a step could end a lease before its sender has run.</summary>
+    private void AdvanceUntilLeased(TimeSpan step) => queue.IfAnyIsDue(() => Scheduler.Advance(step));
 
     private void SignalDue(FakeChannel channel) => supervisor.Tell(new ChannelSupervisor.DeliveriesDue(channel.Name));
 

@@ -35,6 +35,16 @@ internal sealed class ScriptedQueue : IDeliveryQueue
             due.Add(delivery);
     }
 
+    /// <summary>Runs the action if a delivery is due. Nothing is leased while it runs.</summary>
+    public void IfAnyIsDue(Action action)
+    {
+        lock (due)
+        {
+            if (due.Count > 0)
+                action();
+        }
+    }
+
     public Task<IReadOnlyList<LeasedDelivery>> LeaseAsync(WorkQuery which, LeaseTerms terms, CancellationToken cancellationToken)
     {
         lock (due)
