@@ -24,7 +24,9 @@ internal sealed class OutboxExpander(
         var messages = (await members.AddToAsync(read, cancellationToken)).ToLookup(message => message.ApprovalId);
         var commanding = messages.Where(approval => approval.Any(HasOtherWork)).ToList();
         await WriteAsync(messages.Except(commanding).SelectMany(approval => approval), supervisor, cancellationToken);
-        var results = await Task.WhenAll(commanding.Select(async approval => (Approval: approval, HasChanged: await CommandAsync(approval, cancellationToken))));
+        var cancelling = supersessions.Start(commanding.SelectMany(approval => approval), cancellationToken);
+        var results = await Task.WhenAll(commanding.Select(async approval =>
+            (Approval: approval, HasChanged: await CommandAsync(approval, cancelling.GetValueOrDefault(approval.Key), cancellationToken))));
         await WriteAsync(results.Where(result => result.HasChanged == false).SelectMany(result => result.Approval), supervisor, cancellationToken);
         return (messages.Count - results.Count(result => result.HasChanged is null), [.. results.Where(result => result.HasChanged == true).Select(result => result.Approval.Key)]);
     }
@@ -33,18 +35,18 @@ internal sealed class OutboxExpander(
         delegations.IsNeededFor(message) || PendingSupersessions.AreNeededFor(message) || RequestChangeLog.IsNeededFor(message);
 
     /// <summary>Carries out what the messages of one approval ask for beside deliveries.</summary>
+    /// <param name="cancelling">The supersessions in the approval's group; null if the approval causes none.</param>
     /// <returns>Whether the approval has changed; null when a command failed.</returns>
-    private async Task<bool?> CommandAsync(IGrouping<Guid, OutboxMessage> approval, CancellationToken cancellationToken)
+    private async Task<bool?> CommandAsync(
+        IGrouping<Guid, OutboxMessage> approval, Task<HashSet<Guid>>? cancelling, CancellationToken cancellationToken)
     {
         try
         {
-            var hasChanged = false;
+            var hasChanged = cancelling is not null && (await cancelling).Contains(approval.Key);
             foreach (var message in approval)
             {
                 if (RequestChangeLog.IsNeededFor(message))
                     await changes.WriteAsync(message, cancellationToken);
-                if (PendingSupersessions.AreNeededFor(message))
-                    hasChanged |= await supersessions.EndAsync(message, cancellationToken);
                 hasChanged |= await delegations.DelegateAsync(message, cancellationToken);
             }
 

@@ -3,56 +3,50 @@ using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
-using Approvals.Domain.Sources;
 
 namespace Approvals.Channels.Deliveries;
 
 /// <summary>
-/// Ends the requests whose place a new one takes. The outbox message that was committed with the new request says that this is to be done. It is removed
-/// afterwards, so after a crash in between another node does it again, which changes nothing for those that have ended.
+/// Cancels the requests that new ones replace. The outbox message of a new request is removed only afterward, so another node repeats the
+/// work after a crash. That changes nothing for a request that has ended.
 /// </summary>
-public sealed class PendingSupersessions(ISupersededRequests superseded, IApprovalReader reader, IApprovalGateway gateway)
+public sealed class PendingSupersessions(ISupersededRequests superseded, IApprovalGateway gateway)
 {
+    private const int MaxConcurrentCommands = 100;
+
     /// <summary>True for the message of a new request that may take the place of others. One that a rule rejected does not.</summary>
     public static bool AreNeededFor(OutboxMessage message) =>
         message is { Event: NotificationKind.Requested, Approval.Request.Target: not null }
         && message.Approval is not Approval.Decided { Decision: { Outcome: Outcome.Rejected, Cause: Cause.Auto } };
 
-    /// <returns>True when the new request itself was ended, because a still newer one exists.</returns>
-    /// <exception cref="Application.Journal.JournalUnavailableException">The database did not answer.</exception>
-    public async Task<bool> EndAsync(OutboxMessage message, CancellationToken cancellationToken)
+    /// <summary>Starts one task for each group, so that the group is read once and each of its requests is cancelled once.</summary>
+    /// <returns>The task of each new request's group, by the request's ID. Its result is the IDs of the cancelled requests.</returns>
+    public IReadOnlyDictionary<Guid, Task<HashSet<Guid>>> Start(IEnumerable<OutboxMessage> messages, CancellationToken cancellationToken)
     {
-        var approval = message.Approval;
-        List<Guid> unaffected = [];
-        var isReplaced = false;
-        while (true)
+        Dictionary<Guid, Task<HashSet<Guid>>> tasks = [];
+        var created = messages.Where(AreNeededFor).Select(message => message.Approval);
+        foreach (var group in created.GroupBy(GroupOf))
         {
-            var found = await superseded.FindAsync(approval, unaffected, cancellationToken);
-            List<SupersededRequest> replaced = [];
-            foreach (var request in found)
-            {
-                if (await KeepsItsPlaceAsync(approval, request, cancellationToken))
-                    unaffected.Add(OtherThan(approval, request));
-                else
-                    replaced.Add(request);
-            }
-
-            await Task.WhenAll(
-                replaced.Select(request => gateway.AskAsync(request.Id, new ApprovalCommand.Supersede(request.By), cancellationToken)));
-            isReplaced |= replaced.Exists(request => request.Id == approval.Id);
-            if (found.Count < ISupersededRequests.Limit && replaced.Count == found.Count)
-                return approval is Approval.Pending && isReplaced;
+            var cancelling = CancelAsync([.. group], cancellationToken);
+            foreach (var approval in group)
+                tasks[approval.Id] = cancelling;
         }
+
+        return tasks;
     }
 
-    /// <summary>A slow build of an old commit can ask last, and a merge can follow a rollback. Neither cancels the earlier request.</summary>
-    private async Task<bool> KeepsItsPlaceAsync(Approval approval, SupersededRequest request, CancellationToken cancellationToken)
+    private static (string Requester, string? Policy, string? Workflow, string? Target) GroupOf(Approval approval) =>
+        (approval.Request.Requester.Text, approval.Request.Policy?.Name, approval.Request.WorkflowId, approval.Request.Target);
+
+    private async Task<HashSet<Guid>> CancelAsync(IReadOnlyList<Approval> created, CancellationToken cancellationToken)
     {
-        if (await reader.FindAsync(OtherThan(approval, request), cancellationToken) is not { } other)
-            return false;
-        var (newer, earlier) = request.By == approval.Id ? (approval, other) : (other, approval);
-        return !SourceOrder.MayCancel(newer.Request, earlier.Request);
-    }
+        var replaced = await superseded.FindAsync(created, cancellationToken);
+        foreach (var chunk in replaced.Chunk(MaxConcurrentCommands))
+        {
+            await Task.WhenAll(
+                chunk.Select(request => gateway.AskAsync(request.Id, new ApprovalCommand.Supersede(request.By), cancellationToken)));
+        }
 
-    private static Guid OtherThan(Approval approval, SupersededRequest request) => request.Id == approval.Id ? request.By : request.Id;
+        return [.. replaced.Select(request => request.Id)];
+    }
 }

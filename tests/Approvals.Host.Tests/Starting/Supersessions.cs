@@ -27,7 +27,7 @@ internal static class Supersessions
                 CreatedAt = approval.CreatedAt,
                 Now = approval.CreatedAt,
             };
-            await services.GetRequiredService<PendingSupersessions>().EndAsync(message, CancellationToken.None);
+            await Task.WhenAll(services.GetRequiredService<PendingSupersessions>().Start([message], CancellationToken.None).Values);
         }
     }
 }

@@ -5,6 +5,7 @@ using Approvals.Application.Reading;
 using Approvals.Application.Statistics;
 using Approvals.Domain;
 using Approvals.Domain.Reporting;
+using Approvals.Domain.Requests;
 using Approvals.Domain.Starting;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -108,6 +109,32 @@ public abstract class OrderContract : CommandContract
     }
 
     [Fact]
+    public async Task Many_requests_with_ever_older_commits_cancel_each_earlier_one_at_most_once()
+    {
+        var now = await NowAsync();
+        var entries = Enumerable.Range(0, 120).Select(EntryOf).ToList();
+        (await Task.WhenAll(entries.Select(entry => AppendAsync(entry)))).ShouldAllBe(isAccepted => isAccepted);
+        var created = entries.ConvertAll(entry => entry.After);
+        var requests = Services.GetRequiredService<ISupersededRequests>();
+
+        // The first request is a rollback, and the last three list the commits of all later requests.
+        List<SupersededRequest> expected = [.. created[1..^3].Select(earlier => new SupersededRequest(earlier.Id, created[^1].Id))];
+        (await requests.FindAsync(created, default)).ShouldBe(expected, ignoreOrder: true);
+        (await requests.FindAsync([created[^1]], default)).ShouldBe(expected, ignoreOrder: true);
+        (await requests.FindAsync(created[..2], default)).ShouldBe([expected[0]]);
+
+        JournalEntry EntryOf(int age)
+        {
+            var commits = Enumerable.Range(age, 3).Select(commit => new SourceCommit($"{commit:x40}", null, now));
+            var source = new Source(null, null, [.. commits]);
+            var steps = new Reading.ApprovalSteps(Guid.CreateVersion7());
+            var request = Some.Request(min: 1) with { Concurrency = "production", Source = source, IsRollback = age == 0 };
+            steps.Then(Some.Create(request), now.AddSeconds(age - 200));
+            return steps.Entries.Single();
+        }
+    }
+
+    [Fact]
     public async Task Requests_after_a_clock_correction_replace_those_before_it_and_keep_their_own_order()
     {
         var requests = Services.GetRequiredService<ISupersededRequests>();
@@ -120,10 +147,10 @@ public abstract class OrderContract : CommandContract
         var first = await CreateAsync(now.AddSeconds(-1), place);
         var second = await CreateAsync(now, place);
 
-        (await requests.FindAsync(first, [], default)).ShouldBe([new(ahead.Id, first.Id), new(first.Id, second.Id)], ignoreOrder: true);
-        (await requests.FindAsync(second, [], default)).ShouldBe([new(ahead.Id, second.Id), new(first.Id, second.Id)], ignoreOrder: true);
-        (await requests.FindAsync(first, [second.Id], default)).ShouldBe([new(ahead.Id, first.Id)]);
-        (await requests.FindAsync(second, [ahead.Id], default)).ShouldBe([new(first.Id, second.Id)]);
+        (await requests.FindAsync([first], default)).ShouldBe([new(ahead.Id, first.Id), new(first.Id, second.Id)], ignoreOrder: true);
+        (await requests.FindAsync([second], default)).ShouldBe([new(ahead.Id, second.Id), new(first.Id, second.Id)], ignoreOrder: true);
+        (await requests.FindAsync([first, second], default))
+            .ShouldBe([new(ahead.Id, second.Id), new(first.Id, second.Id)], ignoreOrder: true);
         (await requests.FindNewerAsync(first, default)).ShouldBe(second.Id);
         (await requests.FindNewerAsync(second, default)).ShouldBeNull();
 

@@ -22,7 +22,19 @@ public sealed class SupersededPlanTests
         ANALYZE;
         """;
 
-    private static readonly object Newest = new { requester = "service:ci", concurrency = "0", workflowId = "deploy", policy = "", Id = Guid.AllBitsSet, CreatedAt = new DateTimeOffset(2090, 1, 1, 0, 0, 0, TimeSpan.Zero) };
+    private static readonly DateTimeOffset Future = new(2090, 1, 1, 0, 0, 0, TimeSpan.Zero);
+
+    private static readonly object Newest = new
+    {
+        requester = "service:ci",
+        concurrency = "0",
+        workflowId = "deploy",
+        policy = "",
+        Id = Guid.AllBitsSet,
+        CreatedAt = Future,
+        newestId = Guid.AllBitsSet,
+        newestCreatedAt = Future,
+    };
 
     [Fact]
     public async Task Postgres_reads_only_the_rows_with_the_concurrency()

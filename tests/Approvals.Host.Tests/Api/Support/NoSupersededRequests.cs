@@ -6,8 +6,7 @@ namespace Approvals.Host.Tests.Api.Support;
 /// <summary>The in-memory host orders no requests. <see cref="Starting.OrderApiTests"/> uses a database for that.</summary>
 internal sealed class NoSupersededRequests : ISupersededRequests
 {
-    public Task<IReadOnlyList<SupersededRequest>> FindAsync(
-        Approval approval, IReadOnlyList<Guid> except, CancellationToken cancellationToken) =>
+    public Task<IReadOnlyList<SupersededRequest>> FindAsync(IReadOnlyList<Approval> created, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<SupersededRequest>>([]);
 
     public Task<Guid?> FindNewerAsync(Approval approval, CancellationToken cancellationToken) => Task.FromResult<Guid?>(null);
