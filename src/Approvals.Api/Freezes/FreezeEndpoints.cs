@@ -40,10 +40,11 @@ internal static class FreezeEndpoints
             .Produces(204, "The freeze has ended.").ProducesProblem(ErrorKind.ApprovalRequired);
     }
 
-    private static async Task<JsonAnswer<FreezeList>> List(FreezeService freezes, CancellationToken cancellationToken)
+    private static async Task<JsonAnswer<FreezeList>> List(FreezeService freezes, DatabaseClock clock, CancellationToken cancellationToken)
     {
         var found = await freezes.ListAsync(cancellationToken);
-        return JsonAnswer.Of(new FreezeList([.. found.Select(freeze => FreezeView.Of(freeze, freezes.IsActive(freeze)))]));
+        var now = clock.RequireNow();
+        return JsonAnswer.Of(new FreezeList([.. found.Select(freeze => FreezeView.Of(freeze, freeze.IsActiveAt(now)))]));
     }
 
     private static Task<Results<ApprovalAnswer, Problem>> Exempt(CommandRequest<ExemptBody> request, HttpCommands commands) =>

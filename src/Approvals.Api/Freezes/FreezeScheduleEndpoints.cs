@@ -1,5 +1,6 @@
 using Approvals.Api.Commands;
 using Approvals.Application.Freezes;
+using Approvals.Application.Timers;
 using Approvals.Domain;
 using Approvals.Domain.Holds;
 using Approvals.Domain.Principals;
@@ -29,21 +30,21 @@ internal static class FreezeScheduleEndpoints
     }
 
     private static async Task<JsonAnswer<FreezeScheduleList>> List(
-        HttpContext context, FreezeScheduleService schedules, FreezeService freezes)
+        HttpContext context, FreezeScheduleService schedules, DatabaseClock clock)
     {
         var found = await schedules.ListAsync(context.GetRequiredCaller(), context.RequestAborted);
-        return JsonAnswer.Of(new FreezeScheduleList([.. found.Select(listed => FreezeScheduleView.Of(listed, freezes))]));
+        return JsonAnswer.Of(new FreezeScheduleList([.. found.Select(listed => FreezeScheduleView.Of(listed, clock.RequireNow()))]));
     }
 
     private static async Task<Results<JsonAnswer<FreezeScheduleView>, Problem>> Create(
-        FreezeScheduleRequest request, FreezeScheduleService schedules, FreezeService freezes)
+        FreezeScheduleRequest request, FreezeScheduleService schedules, DatabaseClock clock)
     {
         var context = request.Context;
         var (listed, refusal, isNew) =
             await schedules.CreateAsync(request.Spec, context.GetRequiredCaller(), request.Key, context.RequestAborted);
         if (listed is null)
             return Problems.Of(refusal!, null);
-        return JsonAnswer.Of(FreezeScheduleView.Of(listed, freezes), isNew ? 201 : 200);
+        return JsonAnswer.Of(FreezeScheduleView.Of(listed, clock.RequireNow()), isNew ? 201 : 200);
     }
 
     private static async Task<Results<NoContent, Problem>> Remove(ChangeRequest request, FreezeScheduleService schedules)

@@ -23,7 +23,7 @@ public sealed record FreezeScheduleView(Guid Id, string Reason, string TimeZone,
 
     public required IReadOnlyList<string> Warnings { get; init; }
 
-    internal static FreezeScheduleView Of(ListedSchedule listed, FreezeService freezes)
+    internal static FreezeScheduleView Of(ListedSchedule listed, DateTimeOffset now)
     {
         var schedule = listed.Schedule;
         var weekly = schedule.Weekly.Select(span => new WeeklySpanView(span.From.ToString(), span.Until.ToString()));
@@ -33,7 +33,7 @@ public sealed record FreezeScheduleView(Guid Id, string Reason, string TimeZone,
             Except = schedule.Except,
             Environments = schedule.Environments,
             Services = schedule.Services,
-            Next = listed.Next is { } next ? FreezeView.Of(next, freezes.IsActive(next)) : null,
+            Next = listed.Next is { } next ? FreezeView.Of(next, next.IsActiveAt(now)) : null,
             Warnings = listed.Warnings,
         };
     }

@@ -89,12 +89,12 @@ public sealed class FreezeScheduleService(
         if (schedules.Count == 0)
             return [];
 
-        var open = await freezes.ListAsync(cancellationToken);
+        var occurrences = (await freezes.ListAsync(cancellationToken)).ToLookup(freeze => freeze.ScheduleId);
         var listed = new List<ListedSchedule>();
         foreach (var schedule in schedules)
         {
             var warnings = caller.Is(Roles.Operator) ? await WarningsOfAsync(schedule, cancellationToken) : [];
-            listed.Add(new ListedSchedule(schedule, [.. open.Where(freeze => freeze.ScheduleId == schedule.Id)], warnings));
+            listed.Add(new ListedSchedule(schedule, [.. occurrences[schedule.Id]], warnings));
         }
 
         return listed;

@@ -40,14 +40,25 @@ public sealed record FreezeSet(long Changes, IReadOnlyList<Freeze> All)
         if (LastAdjoining(freeze, _ => true) == freeze)
             return freeze.Until;
 
-        return ScopeTestsOf(freeze).Min(covers => LastAdjoining(freeze, covers).Until);
+        DateTimeOffset? earliest = null;
+        foreach (var covers in ScopeTestsOf(freeze))
+        {
+            var end = LastAdjoining(freeze, covers).Until;
+            if (end == freeze.Until)
+                return end;
+            if (earliest is null || end < earliest)
+                earliest = end;
+        }
+
+        return earliest;
     }
 
     /// <summary>The other freezes that share a part of this freeze's scope, and are active now, or at its planned start.</summary>
     public IReadOnlyList<Freeze> Overlapping(Freeze freeze, DateTimeOffset now)
     {
         var start = freeze.IsActiveAt(now) ? now : freeze.From;
-        return [.. Without(freeze.Id).ActiveAt(start).Where(other => ScopeTestsOf(freeze).Any(covers => covers(other)))];
+        var tests = ScopeTestsOf(freeze);
+        return [.. Without(freeze.Id).ActiveAt(start).Where(other => tests.Any(covers => covers(other)))];
     }
 
     /// <summary>When a freeze next starts or ends; null if no such time is known.</summary>
@@ -115,10 +126,20 @@ public sealed record FreezeSet(long Changes, IReadOnlyList<Freeze> All)
         Longest(Covering(approval, now)) is { } current ? LastAdjoining(current, next => AppliesTo(approval, next)) : null;
 
     /// <summary>The only answer to "until when?": the last of the applicable freezes that follow this one without a gap.</summary>
+    /// <remarks>Stored freezes are ordered by their start, so one pass follows a chain of any length.</remarks>
     private Freeze LastAdjoining(Freeze freeze, Func<Freeze, bool> applies)
     {
-        while (freeze.Until is { } end && Longest(ActiveAt(end).Where(applies)) is { } next)
-            freeze = next;
+        Freeze before;
+        do
+        {
+            before = freeze;
+            foreach (var next in All)
+            {
+                if (freeze.Until is { } end && next.IsActiveAt(end) && applies(next))
+                    freeze = next;
+            }
+        }
+        while (!ReferenceEquals(freeze, before));
         return freeze;
     }
 

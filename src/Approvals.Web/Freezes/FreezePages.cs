@@ -35,7 +35,8 @@ internal static class FreezePages
     {
         var weekly = await schedules.ListAsync(context.Person(), context.RequestAborted);
         var open = await freezes.ListAsync(context.RequestAborted);
-        var single = open.Where(freeze => weekly.All(listed => listed.Schedule.Id != freeze.ScheduleId)).ToList();
+        HashSet<Guid?> scheduleIds = [.. weekly.Select(listed => listed.Schedule.Id)];
+        var single = open.Where(freeze => !scheduleIds.Contains(freeze.ScheduleId)).ToList();
         var warnings = new Dictionary<Guid, IReadOnlyList<string>>();
         foreach (var freeze in context.Person().Is(Roles.Operator) ? single : [])
             warnings[freeze.Id] = await freezes.WarningsOfAsync(freeze, context.RequestAborted);

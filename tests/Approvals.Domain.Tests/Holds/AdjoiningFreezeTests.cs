@@ -1,3 +1,4 @@
+using System.Collections;
 using Approvals.Domain.Holds;
 using static Approvals.Domain.Tests.Holds.HoldSteps;
 
@@ -22,6 +23,19 @@ public sealed class AdjoiningFreezeTests
         Given(Requested(Request() with { ValidForMs = 600_000 }), Approved(Ann), During(freezes))
             .CurrentView().StartHold.ShouldBe(expected);
         new FreezeSet(1, freezes).EndOfScope(Holiday).ShouldBe(expected.Until);
+    }
+
+    [Fact]
+    public void Long_chain_is_followed_in_any_order_and_in_a_few_passes_if_it_is_sorted()
+    {
+        var chain = Enumerable.Range(1, 200)
+            .Select(hour => Holiday with { Id = Guid.NewGuid(), From = Start.AddHours(hour), Until = Start.AddHours(hour + 1) })
+            .ToList();
+        var sorted = new CountedFreezes(chain);
+
+        new FreezeSet(1, sorted).EndOfScope(chain[0]).ShouldBe(chain[^1].Until);
+        new FreezeSet(1, [.. chain.AsEnumerable().Reverse()]).EndOfScope(chain[0]).ShouldBe(chain[^1].Until);
+        sorted.Passes.ShouldBeLessThan(20);
     }
 
     [Fact]
@@ -98,4 +112,21 @@ public sealed class AdjoiningFreezeTests
     }
 
     private static DateTimeOffset? EndOf(params Freeze[] freezes) => new FreezeSet(1, freezes).EndOfScope(freezes[0]);
+
+    private sealed class CountedFreezes(List<Freeze> freezes) : IReadOnlyList<Freeze>
+    {
+        public int Passes { get; private set; }
+
+        public int Count => freezes.Count;
+
+        public Freeze this[int index] => freezes[index];
+
+        public IEnumerator<Freeze> GetEnumerator()
+        {
+            Passes++;
+            return freezes.GetEnumerator();
+        }
+
+        IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
+    }
 }
