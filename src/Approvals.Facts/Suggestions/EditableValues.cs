@@ -25,8 +25,8 @@ public static class EditableValues
         if (masked.Context == request.Context)
             return [.. editable];
 
-        var stored = request.Context.Parse();
-        return [.. editable.Where(value => JsonPointer.Find(stored, value.Pointer) is { } own && JsonElement.DeepEquals(own, value.Value))];
+        var stored = new JsonIndex(request.Context.Parse());
+        return [.. editable.Where(value => stored.Find(value.Pointer) is { } own && JsonElement.DeepEquals(own, value.Value))];
     }
 
     private static bool IsScalar(JsonElement value) => value.HasValue() && !value.IsContainer();

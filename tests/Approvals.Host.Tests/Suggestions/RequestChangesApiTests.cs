@@ -71,6 +71,17 @@ public sealed class RequestChangesApiTests(RedeemTests.Nodes nodes) : IClassFixt
     }
 
     [Theory]
+    [InlineData("0/a~1b", 400)]
+    [InlineData("1/a~1b", 200)]
+    [InlineData("2/a~1b", 400)]
+    public async Task Only_the_masked_one_among_similar_values_is_refused(string place, int status)
+    {
+        var id = await AskAsync($$"""{"toolCall": {"name": "put", "arguments": {"rows": [{"a/b": "{{Token}}"}, {"a/b": "x"}] } } }""");
+
+        (await SuggestAsync(id, $$"""{"/toolCall/arguments/rows/{{place}}":"y"}""")).Expect(status);
+    }
+
+    [Theory]
     [InlineData(20, 10, 200)]
     [InlineData(21, 10, 400)]
     [InlineData(20, 790, 200)]
