@@ -110,6 +110,4 @@ internal static class BodilessHttp10Requests
         text.StartsWith(method, StringComparison.Ordinal) || method.StartsWith(text, StringComparison.Ordinal);
 
     private static bool HasHeader(string text, string name) => text.Contains($"\n{name}:", StringComparison.OrdinalIgnoreCase);
-
-    private sealed record DuplexPipe(PipeReader Input, PipeWriter Output) : IDuplexPipe;
 }

@@ -27,6 +27,7 @@ public static class ConnectionLimits
         limits.MaxConcurrentConnections = options.Limit;
         limits.MaxConcurrentUpgradedConnections = options.Limit;
         var addresses = new ConnectionsPerAddress(options.LimitPerAddress, proxies.Known, server.ApplicationServices.GetRequiredService<ILogger<ConnectionsPerAddress>>());
-        server.ConfigureEndpointDefaults(endpoint => endpoint.Use(addresses.Limit).Use(BodilessHttp10Requests.Accept));
+        var stalled = new StalledResponses(timeLimits, TimeProvider.System);
+        server.ConfigureEndpointDefaults(endpoint => endpoint.Use(addresses.Limit).Use(stalled.Close).Use(BodilessHttp10Requests.Accept));
     }
 }
