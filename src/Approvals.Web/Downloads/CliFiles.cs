@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text;
 
@@ -10,6 +11,8 @@ public sealed class CliFiles(params IReadOnlyList<string> folders)
 {
     /// <summary>Where an operator adds files, relative to the working directory.</summary>
     public const string OperatorFolder = "data/cli";
+
+    private const string GzipExtension = ".gz";
 
     private readonly ConcurrentDictionary<string, Checksum> checksums = new(StringComparer.Ordinal);
 
@@ -28,10 +31,18 @@ public sealed class CliFiles(params IReadOnlyList<string> folders)
     public FileInfo? Find(string platform)
     {
         string[] names = [CliPlatforms.ReleaseName(platform, Version), CliPlatforms.DownloadName(platform)];
-        return names.SelectMany(name => folders.Select(folder => Path.Combine(folder, name)))
-            .Where(File.Exists)
-            .Select(path => (FileInfo?)File.ResolveLinkTarget(path, returnFinalTarget: true) ?? new FileInfo(path))
-            .FirstOrDefault(file => file.Exists);
+        var paths = names.SelectMany(name => folders.Select(folder => Path.Combine(folder, name)));
+        return paths.Select(Resolve).FirstOrDefault(file => file is not null);
+    }
+
+    /// <summary>Finds the copy that <c>gzip --keep</c> has created beside a file.</summary>
+    /// <returns>Null if there is no copy, or if its content differs, as after an operator has replaced only the file.</returns>
+    public async Task<FileInfo?> FindCompressedAsync(FileInfo file)
+    {
+        if (Resolve(file.FullName + GzipExtension) is not { } copy)
+            return null;
+        var isCurrent = await ChecksumOfAsync(copy, HashDecompressedAsync) == await ChecksumOfAsync(file, HashAsync);
+        return isCurrent ? copy : null;
     }
 
     /// <summary>Returns one line for each file, in the format of <c>sha256sum</c>.</summary>
@@ -41,10 +52,18 @@ public sealed class CliFiles(params IReadOnlyList<string> folders)
         foreach (var platform in CliPlatforms.All)
         {
             if (Find(platform) is { } file)
-                lines.Append(await ChecksumOfAsync(file)).Append("  ").Append(CliPlatforms.DownloadName(platform)).Append('\n');
+                lines.Append(await ChecksumOfAsync(file, HashAsync)).Append("  ").Append(CliPlatforms.DownloadName(platform)).Append('\n');
         }
 
         return lines.ToString();
+    }
+
+    private static FileInfo? Resolve(string path)
+    {
+        if (!File.Exists(path))
+            return null;
+        var file = (FileInfo?)File.ResolveLinkTarget(path, returnFinalTarget: true) ?? new FileInfo(path);
+        return file.Exists ? file : null;
     }
 
     private static async Task<string> HashAsync(FileInfo file)
@@ -53,10 +72,24 @@ public sealed class CliFiles(params IReadOnlyList<string> folders)
         return Convert.ToHexStringLower(await SHA256.HashDataAsync(content));
     }
 
-    /// <summary>Callers need no credential, so all of them share one computation until the file changes.</summary>
-    private Task<string> ChecksumOfAsync(FileInfo file)
+    /// <returns>An empty string if the file is damaged.</returns>
+    private static async Task<string> HashDecompressedAsync(FileInfo file)
     {
-        var fresh = new Checksum(file.Length, file.LastWriteTimeUtc, new Lazy<Task<string>>(() => HashAsync(file)));
+        await using var content = new GZipStream(file.OpenRead(), CompressionMode.Decompress);
+        try
+        {
+            return Convert.ToHexStringLower(await SHA256.HashDataAsync(content));
+        }
+        catch (InvalidDataException)
+        {
+            return "";
+        }
+    }
+
+    /// <summary>Callers need no credential, so all of them share one computation until the file changes.</summary>
+    private Task<string> ChecksumOfAsync(FileInfo file, Func<FileInfo, Task<string>> hash)
+    {
+        var fresh = new Checksum(file.Length, file.LastWriteTimeUtc, new Lazy<Task<string>>(() => hash(file)));
         return checksums.AddOrUpdate(file.FullName, fresh, (_, known) => known.IsValidFor(file) ? known : fresh).Hash.Value;
     }
 

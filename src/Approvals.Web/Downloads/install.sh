@@ -48,7 +48,7 @@ main() {
   # The program is replaced in one step, because other jobs on this machine may be running it.
   work=$(mkdir -p "$folder" && mktemp -d "$folder/.approvals.XXXXXX") || fail "Cannot write to $folder. Name another folder: sh -s FOLDER"
   trap 'rm -rf "$work"' EXIT
-  status=$(curl -sS --retry 3 -o "$work/$file" -w '%{http_code}' "$url") || fail "Cannot download $url."
+  status=$(curl -sS --retry 3 -o "$work/$file" --compressed -w '%{http_code}' "$url") || fail "Cannot download $url."
   [ "$status" != 404 ] || fail "$(head -c 1000 "$work/$file")"
   [ "$status" = 200 ] || fail "$url returned status $status. A proxy must let runners reach /download without signing in."
   verify "$work/$file" "$file"

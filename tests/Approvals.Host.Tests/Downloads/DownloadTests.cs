@@ -62,6 +62,45 @@ public sealed class DownloadTests : IClassFixture<DownloadTests.Server>, IDispos
         }
     }
 
+    [Theory]
+    [InlineData("--compressed", "gzip")]
+    [InlineData("--header 'Accept-Encoding: br, gzip;q=0'", "")]
+    [InlineData("", "")]
+    [InlineData("--compressed --range 0-", "")]
+    public async Task Compressed_copy_is_sent_only_if_the_client_accepts_it_and_names_no_range(string options, string encoding)
+    {
+        var file = server.Add("archive/approvals-linux-x64", "1.2.3");
+        await runner.SucceedAsync("gzip", "--keep", file);
+
+        (await DownloadAsync(options, file)).ShouldBe(encoding);
+    }
+
+    [Fact]
+    public async Task Compressed_copy_is_ignored_if_it_is_outdated_or_damaged()
+    {
+        var file = server.Add("archive/approvals-linux-x64", "1.2.3");
+        await runner.SucceedAsync("gzip", "--keep", file);
+        (await DownloadAsync("--compressed", file)).ShouldBe("gzip");
+
+        server.Add("archive/approvals-linux-x64", "replaced");
+        (await DownloadAsync("--compressed", file)).ShouldBeEmpty();
+
+        server.Add("archive/approvals-linux-x64.gz", "no gzip");
+        (await DownloadAsync("--compressed", file)).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public async Task Script_downloads_the_compressed_copy()
+    {
+        server.AddForEveryPlatform("1.2.3");
+        await runner.SucceedAsync("gzip", "--keep", "--recursive", server.PathOf("archive"));
+
+        var (code, output) = await InstallAsync("""curl() { command curl --dump-header - "$@" | tee -a log | sed '1,/^\r$/d'; }""");
+
+        code.ShouldBe(0, output);
+        (await File.ReadAllTextAsync(Path.Combine(runner.Directory, "log"))).ShouldContain("Content-Encoding: gzip");
+    }
+
     [Fact]
     public async Task Symbolic_link_is_served_whole_and_a_broken_one_is_missing()
     {
@@ -195,6 +234,14 @@ public sealed class DownloadTests : IClassFixture<DownloadTests.Server>, IDispos
         with.ShouldNotContain("source data/cli.env");
         with.ShouldNotContain(remedy);
     }
+
+    /// <summary>Checks that the download has the content of the file, and returns its content encoding.</summary>
+    private Task<string> DownloadAsync(string options, string file) => runner.SucceedAsync("sh", "-ec", $$"""
+        curl -fsS {{options}} -o received -D headers "${APPROVALS_URL}download/approvals-linux-x64"
+        cmp received '{{file}}'
+        grep -q '^Vary: Accept-Encoding' headers
+        sed -n 's/^Content-Encoding: //p' headers | tr -d '\r\n'
+        """);
 
     /// <param name="machine">Shell functions that imitate another machine.</param>
     private Task<(int ExitCode, string Output)> InstallAsync(string machine)
