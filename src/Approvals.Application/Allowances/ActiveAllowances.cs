@@ -9,13 +9,9 @@ public sealed class ActiveAllowances(IAllowances store, IApprovalReader reader, 
     /// <returns>The approvals that granted them. The allowance that expires first comes first.</returns>
     public async Task<IReadOnlyList<Approval.Decided>> AllAsync(CancellationToken cancellationToken)
     {
-        var active = new List<Approval.Decided>();
-        foreach (var id in await store.OpenAsync(cancellationToken))
-        {
-            if (await reader.FindAsync(id, cancellationToken) is Approval.Decided approval && await allowances.IsInForceAsync(approval, cancellationToken))
-                active.Add(approval);
-        }
-
+        var ids = await store.OpenAsync(cancellationToken);
+        var open = await Task.WhenAll(ids.Select(id => reader.FindAsync(id, cancellationToken)));
+        var active = await allowances.SelectInForceAsync(open.OfType<Approval.Decided>(), cancellationToken);
         return [.. active.OrderBy(approval => approval.Allowance!.Until)];
     }
 }

@@ -12,19 +12,15 @@ namespace Approvals.Application.Allowances;
 public sealed class AllowanceReconciler(IAllowances store, IApprovalReader reader, AllowanceService allowances) : IReconciler
 {
     /// <summary>Each is read once, because the votes of a decided approval do not change.</summary>
-    private Dictionary<Guid, Approval> known = [];
+    private Dictionary<Guid, Approval.Decided> known = [];
 
     public string Name => "allowances";
 
     public async Task ReconcileAsync(CancellationToken cancellationToken)
     {
-        var open = new Dictionary<Guid, Approval>();
-        foreach (var id in await store.OpenAsync(cancellationToken))
-        {
-            if ((known.GetValueOrDefault(id) ?? await reader.FindAsync(id, cancellationToken)) is Approval.Decided approval)
-                open[id] = approval;
-        }
-
+        var ids = await store.OpenAsync(cancellationToken);
+        var reads = ids.Select(async id => known.GetValueOrDefault(id) ?? await reader.FindAsync(id, cancellationToken));
+        var open = (await Task.WhenAll(reads)).OfType<Approval.Decided>().ToDictionary(approval => approval.Id);
         known = open;
         if (open.Count == 0)
             return;

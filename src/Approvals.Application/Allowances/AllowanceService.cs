@@ -95,23 +95,29 @@ public sealed class AllowanceService(
     {
         var found = new List<Approval.Decided>();
         foreach (var name in caller.Person?.NamesNow ?? [caller.Self])
-            found.AddRange((await allowances.OfAsync(name, cancellationToken).ConfigureAwait(false)).Where(approval => found.TrueForAll(other => other.Id != approval.Id)));
+            found.AddRange(await allowances.OfAsync(name, cancellationToken).ConfigureAwait(false));
+        var own = found.DistinctBy(approval => approval.Id).Where(approval => caller.Run is null || approval.IsRequester(caller));
+        return await SelectInForceAsync(own, cancellationToken).ConfigureAwait(false);
+    }
+
+    /// <summary>Whether an allowance serves until its time is over. What ends it from outside, the policy or the rights of people, counts before its end is recorded.</summary>
+    public Task<bool> IsInForceAsync(Approval approval, CancellationToken cancellationToken) =>
+        IsInForceAsync(approval, [], cancellationToken);
+
+    /// <summary>Selects the allowances that are in force, and reads the permissions of each granter once.</summary>
+    internal async Task<IReadOnlyList<Approval.Decided>> SelectInForceAsync(
+        IEnumerable<Approval.Decided> approvals, CancellationToken cancellationToken)
+    {
+        var known = new Dictionary<Principal, KnownRights?>();
         var inForce = new List<Approval.Decided>();
-        foreach (var approval in found.Where(approval => caller.Run is null || approval.IsRequester(caller)))
+        foreach (var approval in approvals)
         {
-            if (await IsInForceAsync(approval, cancellationToken).ConfigureAwait(false))
+            if (await IsInForceAsync(approval, known, cancellationToken).ConfigureAwait(false))
                 inForce.Add(approval);
         }
 
         return inForce;
     }
-
-    /// <summary>Whether an allowance serves until its time is over. What ends it from outside, the policy or the rights of people, counts before its end is recorded.</summary>
-    public async Task<bool> IsInForceAsync(Approval approval, CancellationToken cancellationToken) =>
-        approval is Approval.Decided { RestoredAt: null, Allowance: { Ended: null, Left: > 0 } }
-        && !minimum.ForbidsAllowances(approval.Request)
-        && (await policies.CurrentAsync().ConfigureAwait(false)).IsInForce(approval.Request.Policy!)
-        && (await WithoutSayAsync(approval, cancellationToken).ConfigureAwait(false)).Count == 0;
 
     /// <summary>Ends those of these allowances that somebody has granted who may not decide any more.</summary>
     public async Task EndWithoutSayAsync(IEnumerable<Approval> approvals, CancellationToken cancellationToken)
@@ -156,6 +162,13 @@ public sealed class AllowanceService(
             return null;
         return await CommandForAsync(request, null, waiting.Id, call, cancellationToken).ConfigureAwait(false);
     }
+
+    private async Task<bool> IsInForceAsync(
+        Approval approval, Dictionary<Principal, KnownRights?> known, CancellationToken cancellationToken) =>
+        approval is Approval.Decided { RestoredAt: null, Allowance: { Ended: null, Left: > 0 } }
+        && !minimum.ForbidsAllowances(approval.Request)
+        && (await policies.CurrentAsync().ConfigureAwait(false)).IsInForce(approval.Request.Policy!)
+        && (await WithoutSayAsync(approval, known, cancellationToken).ConfigureAwait(false)).Count == 0;
 
     private async Task<CommandResult> SendAsync(Guid id, ApprovalCommand.EndAllowance end, CancellationToken cancellationToken)
     {

@@ -18,11 +18,15 @@ public sealed class DeadlineForecasts(SilenceEvidenceReader evidence)
         IEnumerable<Approval> approvals, IApprovalReader reader, CancellationToken cancellationToken)
     {
         var forecasts = new Dictionary<Guid, SilenceOutcome>();
-        foreach (var approval in approvals.Where(SilenceRule.AppliesTo))
+        // Concurrent reads share a query.
+        var reads = approvals.Where(SilenceRule.AppliesTo)
+            .Select(listed => (listed.Id, Whole: WithCommentsAsync(listed, reader, cancellationToken)))
+            .ToList();
+        foreach (var (id, whole) in reads)
         {
-            if (await TryAsync(() => ForecastWithCommentsAsync(approval, reader, cancellationToken)) is not { } forecast)
+            if (await TryAsync(async () => await evidence.ForecastAsync(await whole, cancellationToken)) is not { } forecast)
                 break;
-            forecasts[approval.Id] = forecast;
+            forecasts[id] = forecast;
         }
 
         return forecasts;
@@ -40,11 +44,10 @@ public sealed class DeadlineForecasts(SilenceEvidenceReader evidence)
         }
     }
 
-    private async Task<SilenceOutcome?> ForecastWithCommentsAsync(
-        Approval listed, IApprovalReader reader, CancellationToken cancellationToken)
+    private static async Task<Approval> WithCommentsAsync(Approval listed, IApprovalReader reader, CancellationToken cancellationToken)
     {
         var mayHaveComments = listed.Version > 1;
         var stored = mayHaveComments ? await reader.FindAsync(listed.Id, cancellationToken) : null;
-        return await evidence.ForecastAsync(listed with { Comments = stored?.Comments ?? [] }, cancellationToken);
+        return listed with { Comments = stored?.Comments ?? [] };
     }
 }

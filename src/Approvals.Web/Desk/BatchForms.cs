@@ -81,9 +81,9 @@ internal static class BatchForms
     {
         var refused = new Dictionary<Guid, BatchEntryResult>();
         var approvable = new Dictionary<Guid, Approval>();
-        foreach (var id in ids)
+        var reads = ids.Select(async id => (id, await Part.TryAsync(reader.FindAsync(id, context.Person(), context.RequestAborted))));
+        foreach (var (id, approval) in await Task.WhenAll(reads))
         {
-            var approval = await Part.TryAsync(reader.FindAsync(id, context.Person(), context.RequestAborted));
             var warning = await Part.TryAsync(WarningAsync(context, approval.Value, time));
             var shown = approval.Value is Approval.Pending pending ? await ShownRequest.InBulkAsync(context, pending) : null;
             if (!approval.IsThere || !warning.IsThere)
@@ -141,11 +141,10 @@ internal static class BatchForms
         var changes = context.RequestServices.GetRequiredService<ShippedChangesReader>();
         var found = new List<BatchItem>();
         var leftOut = form[BatchModel.LeftOutField].ToString().Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        foreach (var entry in entries.Concat(leftOut.Select(id => new BatchEntry(id, form["verdict"]))).Take(BatchBody.MaxDecisions))
+        var selected = entries.Concat(leftOut.Select(id => new BatchEntry(id, form["verdict"]))).Take(BatchBody.MaxDecisions);
+        foreach (var (entry, approval) in await Task.WhenAll(selected.Select(ReadAsync)))
         {
-            if (!Guid.TryParseExact(entry.Id, "D", out var id))
-                continue;
-            if (await reader.FindAsync(id, context.Person(), context.RequestAborted) is not { } approval)
+            if (approval is null)
                 continue;
             var item = new BatchItem(context.DatabaseClock().ViewOf(approval), $"{entry.Id}:{entry.Revision}", Warning: null)
             {
@@ -160,6 +159,13 @@ internal static class BatchForms
         }
 
         return new BatchModel(isRejection ? "reject" : "approve", found, form["reason"]) { View = ViewOf(form) };
+
+        async Task<(BatchEntry, Approval?)> ReadAsync(BatchEntry entry)
+        {
+            if (!Guid.TryParseExact(entry.Id, "D", out var id))
+                return (entry, null);
+            return (entry, await reader.FindAsync(id, context.Person(), context.RequestAborted));
+        }
     }
 
     /// <summary>Adds either the request's content or the reason why it is left out.</summary>
