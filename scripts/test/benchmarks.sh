@@ -32,6 +32,7 @@ tiny_run() {
     replay) limited "$script" "$server" "$cli" "$(repository replay 12)" --count 4 ;;
     restore) limited "$script" sqlite "$server" --count 6 ;;
     retention) limited "$script" sqlite "$server" "$cli" --count 3 ;;
+    scaling) limited "$script" "$server" --requests 1 --schedules 1 --values 1 --repeats 1 ;;
     slack) limited "$script" "$server" --members 2 ;;
     start) limited "$script" sqlite "$server" --count 20 ;;
     storage) limited "$script" "$server" --hooks --count 2 ;;
