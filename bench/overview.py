@@ -48,6 +48,15 @@ def source_at(number: int) -> dict[str, Any]:
             "commits": commits}
 
 
+def put_policies(server: Server) -> None:
+    """Each environment is promoted from the one before it."""
+    connection = Connection(server)
+    for earlier, environment in zip((None, *ENVIRONMENTS), ENVIRONMENTS):
+        policy = {"environment": environment, "promoteFrom": earlier,
+                  "autoApprove": True}
+        connection.send("PUT", f"/api/policies/{environment}", policy)
+
+
 def deploy(server: Server, services: range, builds: range) -> None:
     """Deploys each build of each service to every environment."""
     def deploy_service(service: int) -> None:
@@ -108,11 +117,7 @@ def measure(start: Callable[[], Server], database: Sqlite | Postgres,
     services = options.services
     first = min(SERVICES, services)
     server = start()
-    connection = Connection(server)
-    for earlier, environment in zip((None, *ENVIRONMENTS), ENVIRONMENTS):
-        policy = {"environment": environment, "promoteFrom": earlier,
-                  "autoApprove": True}
-        connection.send("PUT", f"/api/policies/{environment}", policy)
+    put_policies(server)
     deploy(server, range(first), range(builds))
     report(server, database, first, builds, options.reads)
 

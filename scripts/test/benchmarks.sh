@@ -37,6 +37,7 @@ tiny_run() {
     start) limited "$script" sqlite "$server" --count 20 ;;
     storage) limited "$script" "$server" --hooks --count 2 ;;
     upgrade) limited "$script" sqlite "$server" "$server" --count 6 ;;
+    wide) limited "$script" "current=${server%/*}" --cli "$cli" --sizes 0 --starts 1 --pause 0 --repeats 0 --only '^GET /$|/approve$' ;;
     workflow) limited "$script" "$server" "$cli" --sizes 2 3 ;;
     *) echo "$script has no tiny run. Add one to scripts/test/benchmarks.sh."; return 1 ;;
   esac
