@@ -8,6 +8,9 @@ internal sealed record Asset(byte[] Content, string MediaType)
     /// <summary>The two highest levels take ten times as long.</summary>
     private const int Quality = 9;
 
+    /// <summary>A window above 64 KiB makes Brotli allocate large tables for each file, which takes ten times as long.</summary>
+    private const int WindowLog2 = 16;
+
     private readonly Lazy<byte[]> compressed = new(() => Compress(Content));
 
     public IResult ToResponse(HttpContext context)
@@ -26,7 +29,7 @@ internal sealed record Asset(byte[] Content, string MediaType)
     private static byte[] Compress(byte[] content)
     {
         using var output = new MemoryStream();
-        using (var brotli = new BrotliStream(output, new BrotliCompressionOptions { Quality = Quality }))
+        using (var brotli = new BrotliStream(output, new BrotliCompressionOptions { Quality = Quality, WindowLog2 = WindowLog2 }))
             brotli.Write(content);
         return output.ToArray();
     }
