@@ -6,8 +6,8 @@ using Markdig.Syntax.Inlines;
 namespace Approvals.Web.Guide;
 
 /// <summary>
-/// The pages of the documentation in their groups. They belong to this version of the service, and need neither a database nor a network. They are rendered
-/// together at the first request for one of them.
+/// The pages of the documentation in their groups. They belong to this version of the service, and need neither a database nor a
+/// network. Each page is rendered at its first request.
 /// </summary>
 public sealed class GuideLibrary : IDisposable
 {
@@ -87,11 +87,15 @@ public sealed class GuideLibrary : IDisposable
                 Name = GuideAddresses.NameOf(path),
                 Title = title,
                 Summary = summary ?? SummaryOf(documents[path], sections),
-                Html = GuideMarkdown.ToHtml(documents[path], path, addresses),
+                Rendered = RenderLater(path),
                 Sections = sections,
             };
         }
     }
+
+    /// <summary>Parses the document again, so that the syntax trees of unread pages do not stay in memory.</summary>
+    private Lazy<string> RenderLater(string path) =>
+        new(() => GuideMarkdown.ToHtml(GuideMarkdown.Parse(GuideFiles.Read(path)), path, addresses));
 
     private static GuideExample ExampleOf(string path)
     {

@@ -11,8 +11,10 @@ public sealed record GuidePage
     /// <summary>A sentence for the table of contents.</summary>
     public required string Summary { get; init; }
 
+    public required Lazy<string> Rendered { get; init; }
+
     /// <summary>The document, with addresses that are right below the path of <c>PublicUrl</c>.</summary>
-    public required string Html { get; init; }
+    public string Html => Rendered.Value;
 
     public required IReadOnlyList<GuideSection> Sections { get; init; }
 

@@ -120,5 +120,5 @@ public sealed class GuideSearchTests
     }
 
     private static GuidePage Page(string name, string text, string title = "Page", string heading = "Section") =>
-        new() { Name = name, Title = title, Summary = "", Html = "", Sections = [new GuideSection("section", 1, heading, text)] };
+        new() { Name = name, Title = title, Summary = "", Rendered = new(""), Sections = [new GuideSection("section", 1, heading, text)] };
 }

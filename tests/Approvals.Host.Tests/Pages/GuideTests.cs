@@ -39,6 +39,16 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
         }
     }
 
+    [Fact]
+    public void Reading_a_page_renders_no_other_page()
+    {
+        using var library = new GuideLibrary(new Links(null, () => []));
+
+        library.Find("user-guide")!.Html.ShouldContain("<h1");
+
+        library.Groups.SelectMany(group => group.Pages).Count(page => page.Rendered.IsValueCreated).ShouldBe(1);
+    }
+
     /// <summary>A link that is right here is right on GitHub too, because it is written relative to the file and leads to the same anchor.</summary>
     [Fact]
     [Trait("Tier", "Lint")]
