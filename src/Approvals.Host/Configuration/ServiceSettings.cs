@@ -71,6 +71,9 @@ public sealed class ServiceSettings
     /// <summary>For tests: a file with the number of seconds by which this node's clock is wrong.</summary>
     public string? ClockOffsetFile { get; init; }
 
+    /// <summary>For tests, which start hundreds of servers and count their statements.</summary>
+    public bool SkipsPageWarmUp { get; init; }
+
     /// <summary>For tests: <c>Testing:TimeLimitFactor</c>.</summary>
     public TimeLimits TimeLimits { get; init; } = TimeLimits.Standard;
 
@@ -129,6 +132,7 @@ public sealed class ServiceSettings
             OtlpEndpoint = root.Url("OTEL_EXPORTER_OTLP_ENDPOINT"),
             MetricsPort = root.Section("Metrics").Integer("Port", 1, ushort.MaxValue),
             ClockOffsetFile = configuration["Testing:ClockOffsetFile"],
+            SkipsPageWarmUp = configuration["Testing:SkipPageWarmUp"] == "true",
             MisspelledVariables = MisspelledVariable.FindIn(configuration),
             Source = configuration,
             TimeLimits = timeLimits,

@@ -44,6 +44,8 @@ public static class OperationsSetup
         builder.Services.AddSingleton<PipelineAccessor>();
         builder.Services.AddSingleton<IStartupFilter>(provider => provider.GetRequiredService<PipelineAccessor>());
         builder.Services.AddHostedService<WarmUp>();
+        if (!settings.SkipsPageWarmUp)
+            builder.Services.AddHostedService<PageWarmUp>();
         builder.Services.AddHostedService<RebuildJob>();
         if (settings.Database.SqliteFile is not null)
             builder.Services.AddHostedService<SqliteHeartbeat>();

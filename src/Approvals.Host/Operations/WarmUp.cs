@@ -1,4 +1,3 @@
-using System.Text;
 using Approvals.Api.Commands;
 using Approvals.Application;
 using Approvals.Application.Gateway;
@@ -57,35 +56,29 @@ public sealed class WarmUp(
     private async Task RunAsync(RequestDelegate pipeline, CancellationToken cancellationToken)
     {
         // This caller has no role, so it may create nothing, and the approval that it asks for does not exist.
+        var client = new WarmUpClient(pipeline, scopes, new Caller(Self, [], Roles.None)) { Token = CreateToken() };
         var unknown = $"/api/approvals/{Guid.CreateVersion7()}";
-        await AskAsync(pipeline, 404, "GET", unknown, null, cancellationToken);
+        await client.SendAsync(404, "GET", unknown, null, cancellationToken);
         // A node runs timers before it is ready, so this comes early. It needs the database's time, which the call above has read.
-        await TimeOutAsync(cancellationToken);
-        await AskAsync(pipeline, 403, "POST", "/api/approvals", """{"title":"Warm-up","approvers":["user:warm-up"]}""", cancellationToken);
-        await AskAsync(pipeline, 404, "POST", unknown + "/approve", "{}", cancellationToken);
-        await AskAsync(pipeline, 404, "GET", unknown + "/decision", null, cancellationToken);
-        await AskAsync(pipeline, 200, "GET", "/api/approvals/pending", null, cancellationToken);
-        await DecideAsync(cancellationToken);
+        // Each step mostly waits for the compiler, so concurrent steps use the other cores.
+        await Task.WhenAll(
+            Task.Run(() => TimeOutAsync(cancellationToken), cancellationToken),
+            Task.Run(() => SendCommonRequestsAsync(client, unknown, cancellationToken), cancellationToken),
+            Task.Run(() => DecideAsync(cancellationToken), cancellationToken));
     }
 
-    private async Task AskAsync(RequestDelegate pipeline, int expected, string method, string path, string? body, CancellationToken cancellationToken)
+    private static async Task SendCommonRequestsAsync(WarmUpClient client, string unknown, CancellationToken cancellationToken)
     {
-        await using var scope = scopes.CreateAsyncScope();
-        var bytes = Encoding.UTF8.GetBytes(body ?? "");
-        var context = new DefaultHttpContext { RequestServices = scope.ServiceProvider, RequestAborted = cancellationToken };
-        var request = context.Request;
-        (request.Scheme, request.Host, request.Method, request.Path, request.Protocol) = ("http", new HostString("localhost"), method, path, "HTTP/1.1");
-        (request.Body, request.ContentLength, request.ContentType) = (new MemoryStream(bytes), bytes.Length, body is null ? null : "application/json");
-        context.Response.Body = new MemoryStream();
-        // This token is validated like any other, but names nobody, so nothing about it is stored and the caller below stays.
-        if (auth.Jwt.SigningKey is not null)
-            request.Headers.Authorization = "Bearer " + TokenIssuer.Make(auth.Jwt, name: "", ["requester"], ["warm-up"], TimeSpan.FromMinutes(1), time);
-        context.SetCaller(new Caller(Self, [], Roles.None));
-        context.Features.Set(new WarmUpMark());
-        await pipeline(context);
-        if (context.Response.StatusCode != expected)
-            throw new InvalidOperationException($"{method} {path} returned {context.Response.StatusCode}");
+        await client.SendAsync(403, "POST", "/api/approvals", """{"title":"Warm-up","approvers":["user:warm-up"]}""", cancellationToken);
+        await client.SendAsync(404, "POST", unknown + "/approve", "{}", cancellationToken);
+        await client.SendAsync(404, "GET", unknown + "/decision", null, cancellationToken);
+        await client.SendAsync(200, "GET", "/api/approvals/pending", null, cancellationToken);
     }
+
+    /// <summary>The token names nobody, so nothing about it is stored.</summary>
+    private string? CreateToken() => auth.Jwt.SigningKey is null
+        ? null
+        : TokenIssuer.Make(auth.Jwt, name: "", ["requester"], ["warm-up"], TimeSpan.FromMinutes(1), time);
 
     /// <summary>An approving timeout is rare, so without this the first one on each node would wait for the compiler.</summary>
     private async Task TimeOutAsync(CancellationToken cancellationToken)

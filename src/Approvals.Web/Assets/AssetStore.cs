@@ -50,6 +50,8 @@ public sealed class AssetStore
     /// </summary>
     public IReadOnlyList<string> Modules { get; }
 
+    public IEnumerable<string> Urls => byPath.Keys;
+
     public string Url(string name) => pathByName[name];
 
     internal Asset? Find(string path) => byPath.GetValueOrDefault(path);

@@ -135,6 +135,7 @@ internal sealed class TestCluster : IAsyncDisposable
             ["ASPNETCORE_ENVIRONMENT"] = "Production",
             ["Cluster__DrainDelay"] = "0",
             ["Testing__ClockOffsetFile"] = clock,
+            ["Testing__SkipPageWarmUp"] = "true",
         };
         if (place is not null)
         {

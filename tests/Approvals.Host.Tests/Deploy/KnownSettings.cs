@@ -8,7 +8,8 @@ internal static class KnownSettings
     private const string FileSuffix = "_FILE";
 
     /// <summary>Keys that are no settings of operators: for tests, and for a value that only prevents startup.</summary>
-    private static readonly string[] Internal = ["Testing:ClockOffsetFile", "Testing:TimeLimitFactor", "Approvals:EnableAuditLog"];
+    private static readonly string[] Internal =
+        ["Testing:ClockOffsetFile", "Testing:SkipPageWarmUp", "Testing:TimeLimitFactor", "Approvals:EnableAuditLog"];
 
     /// <summary>What the web server and the log read themselves, and the service only checks.</summary>
     private static readonly string[] OfFramework = ["Kestrel:", "Serilog:", "urls"];

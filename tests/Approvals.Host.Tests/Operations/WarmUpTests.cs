@@ -47,6 +47,24 @@ public sealed class WarmUpTests
         (await service.GetAsync(User.Of("auditor@example.com", ["auditor"]), $"/api/approvals/{state.Id}")).Expect(404);
     }
 
+    [Fact]
+    public async Task Pages_are_warmed_up_with_and_without_requests_and_store_nothing()
+    {
+        await using var service = new Service("sqlite", null, ("Testing:SkipPageWarmUp", "false"));
+        var atStart = service.Services.GetServices<IHostedService>().OfType<PageWarmUp>().Single();
+        await atStart.ExecuteTask!.WaitAsync(Patience);
+        atStart.Failure.ShouldBeNull();
+        var user = User.Of("olivia@example.com", ["requester", "operator"]);
+        await service.CreateAsync(user, new { title = "Deploy" });
+
+        using var again = ActivatorUtilities.CreateInstance<PageWarmUp>(service.Services);
+        await again.StartAsync(default);
+        await again.ExecuteTask!.WaitAsync(Patience);
+
+        again.Failure.ShouldBeNull();
+        (await service.GetAsync(user, "/api/people")).Expect(200).Text.ShouldNotContain("warm-up");
+    }
+
     [Theory]
     [Trait("Tier", "Exhaustive")]
     [InlineData("RateLimits:PermitsPerMinute", "1")]
