@@ -72,7 +72,7 @@ def copy_statement(database: Sqlite | Postgres, table: str) -> str:
     def cell(name: str) -> str:
         if name == key:
             return "c.id"
-        if name in ("created_at", "decided_at", "at"):
+        if name in ("created_at", "decided_at", "order_at", "at"):
             return f"t.{name} + {shift}"
         if name in ("idempotency_key", "key"):
             return f"t.{name} || CAST(c.id AS text)"

@@ -23,6 +23,7 @@ from wide_data import DEPLOYMENTS, Subjects, populate
 from wide_report import Column, print_gaps, print_table, timing_of
 
 START = "Start until ready"
+LONGEST_REPEATED_MS = 2000
 PASSWORD = "seven green lanterns drift north"
 
 
@@ -105,9 +106,10 @@ class Installation:
         form = client.form_of("/") if verb == "POST" else None
         return lambda: client.browse(words[0], form)
 
-    def time(self, call: Call) -> None:
+    def time(self, call: Call) -> Cost:
         cost = cost_of(self.server, self.prepare(call))
         self.costs[call.name].append(cost)
+        return cost
 
     def column(self, size: str) -> Column:
         timings = {
@@ -124,7 +126,8 @@ def time_call(call: Call, sites: list[Installation], repeats: int) -> None:
         for site in able:
             with contextlib.suppress(NotFound):
                 site.time(call)
-        current.time(call)
+        if current.time(call).wall_ms > LONGEST_REPEATED_MS:
+            break
 
 
 def measure(

@@ -22,7 +22,7 @@ class Column(NamedTuple):
 
 
 def timing_of(costs: list[Cost]) -> Timing:
-    """The usual cost is the median of the calls after the first."""
+    """The usual cost is the median of the calls after the first, if any."""
     later = costs[1:] or costs
     return Timing(costs[0], Cost(
         statistics.median(cost.wall_ms for cost in later),
