@@ -52,8 +52,9 @@ class Installation:
         self.cleanup = cleanup
         self.folder = pathlib.Path(
             cleanup.enter_context(tempfile.TemporaryDirectory()))
+        is_sqlite = engine == "sqlite"
         self.database: Sqlite | Postgres = (
-            Sqlite if engine == "sqlite" else Postgres)(self.folder)
+            Sqlite(self.folder) if is_sqlite else Postgres(self.folder))
         cleanup.callback(self.database.stop)
         self.costs: dict[str, list[Cost]] = collections.defaultdict(list)
 

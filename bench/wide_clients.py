@@ -2,7 +2,6 @@
 import ctypes
 import html
 import http.client
-import http.cookies
 import pathlib
 import re
 import subprocess
@@ -66,7 +65,7 @@ class Client:
     """Keeps its connection and cookies, as a browser does."""
 
     def __init__(self, server: Server) -> None:
-        self.cookies = http.cookies.SimpleCookie()
+        self.cookies: dict[str, str] = {}
         self.connect(server)
 
     def connect(self, server: Server) -> None:
@@ -78,7 +77,8 @@ class Client:
         response = self.http.getresponse()
         content = response.read()
         for cookie in response.headers.get_all("Set-Cookie", []):
-            self.cookies.load(cookie)
+            name, value = cookie.partition(";")[0].split("=", 1)
+            self.cookies[name] = value
         if response.status < 300 or response.status == http.client.SEE_OTHER:
             return content
         message = f"{method} {path} returned {response.status}: {content!r}"
@@ -97,8 +97,7 @@ class Client:
                encoding: str = "gzip, br") -> bytes:
         headers = {
             "Accept": "text/html", "Accept-Encoding": encoding,
-            "Cookie": "; ".join(
-                f"{name}={kept.value}" for name, kept in self.cookies.items())}
+            "Cookie": "; ".join(map("=".join, self.cookies.items()))}
         if form is None:
             return self.send("GET", path, None, headers)
         headers["Content-Type"] = "application/x-www-form-urlencoded"

@@ -43,7 +43,8 @@ class Subjects:
 
     def fill(self, text: str) -> str:
         """Replaces each word in braces with the result of that method."""
-        return PLACEHOLDER.sub(lambda word: getattr(self, word[1])(), text)
+        return PLACEHOLDER.sub(
+            lambda word: str(getattr(self, word[1])()), text)
 
     def send(self, route: str, body: object = None,
              user: str = OPERATOR) -> Any:
