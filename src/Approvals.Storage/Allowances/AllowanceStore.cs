@@ -8,7 +8,15 @@ namespace Approvals.Storage.Allowances;
 
 internal sealed class AllowanceStore(SqlDatabase database) : IAllowances
 {
+    internal const string OfPolicySql = $"{UnexpiredSql} AND r.policy_name = @policy ORDER BY a.approval_id";
+
     private const string Columns = $"r.id, r.request, r.state, {RestoreSql.AfterApproval}";
+
+    /// <summary>CROSS JOIN makes SQLite start with the few allowances, instead of scanning the requests.</summary>
+    private const string UnexpiredSql = $"""
+        SELECT {Columns} FROM approval_allowances a CROSS JOIN approval_requests r
+        WHERE r.id = a.approval_id AND a.until > clock_timestamp()
+        """;
 
     /// <summary>Those before the last one were granted by who started the request, or end meanwhile.</summary>
     private const int MostCovering = 20;
@@ -37,8 +45,7 @@ internal sealed class AllowanceStore(SqlDatabase database) : IAllowances
 
     public Task<IReadOnlyList<Approval.Decided>> OfAsync(Principal person, CancellationToken cancellationToken) => ReadAsync(
         $"""
-        SELECT {Columns} FROM approval_allowances a JOIN approval_requests r ON r.id = a.approval_id
-        WHERE a.until > clock_timestamp()
+        {UnexpiredSql}
           AND (r.requester = @Text OR (SELECT v.verdict FROM approval_votes v WHERE v.principal = @Text AND v.approval_id = a.approval_id) = 'approve')
         ORDER BY a.until, a.approval_id LIMIT {MostListed}
         """,
@@ -64,26 +71,16 @@ internal sealed class AllowanceStore(SqlDatabase database) : IAllowances
         "SELECT approval_id FROM approval_allowances WHERE until > clock_timestamp() AND uses_left > 0", null, row => row.GetGuid(0), cancellationToken);
 
     public Task<IReadOnlyList<Approval.Decided>> RestoredAsync(CancellationToken cancellationToken) => ReadAsync(
-        $"""
-        SELECT {Columns} FROM approval_allowances a JOIN approval_requests r ON r.id = a.approval_id
-        WHERE a.until > clock_timestamp() AND {RestoreSql.AfterApproval} IS NOT NULL LIMIT {MostAtOnce}
-        """,
-        new { }, cancellationToken);
+        $"{UnexpiredSql} AND {RestoreSql.AfterApproval} IS NOT NULL LIMIT {MostAtOnce}", new { }, cancellationToken);
 
-    public async Task<IReadOnlyList<Approval.Decided>> OutdatedAsync(string policy, int version, CancellationToken cancellationToken)
-    {
-        const string Sql = $"""
-            SELECT {Columns} FROM approval_allowances a JOIN approval_requests r ON r.id = a.approval_id
-            WHERE a.until > clock_timestamp() AND r.policy_name = @policy ORDER BY a.approval_id
-            """;
-        return await database.Requests.ReadAsync(
-            async connection => await connection.StreamAsync(Sql, new { policy }, StateOf, cancellationToken)
+    public async Task<IReadOnlyList<Approval.Decided>> OutdatedAsync(string policy, int version, CancellationToken cancellationToken) =>
+        await database.Requests.ReadAsync(
+            async connection => await connection.StreamAsync(OfPolicySql, new { policy }, StateOf, cancellationToken)
                 .OfType<Approval.Decided>()
                 .Where(approval => approval.Allowance is not null && approval.Request.Policy?.Version != version)
                 .Take(MostAtOnce)
                 .ToListAsync(cancellationToken),
             cancellationToken);
-    }
 
     private async Task<IReadOnlyList<Approval.Decided>> ReadAsync(string sql, object values, CancellationToken cancellationToken) =>
         [.. (await database.Requests.QueryAsync(sql, values, StateOf, cancellationToken))

@@ -9,14 +9,6 @@ namespace Approvals.Storage.Starting;
 /// <summary>Reads and writes the table <c>environment_changes</c>.</summary>
 internal sealed class EnvironmentChanges(SqlDatabase database) : IEnvironmentChanges
 {
-    /// <summary>The IDs of a policy's requests that have a group. Each half has its own index.</summary>
-    private const string PendingOrApproved = """
-        SELECT id FROM approval_requests WHERE status = 'pending' AND policy_name = @Policy AND group_key IS NOT NULL
-        UNION ALL
-        SELECT id FROM approval_requests
-        WHERE policy_name = @Policy AND decided_at IS NOT NULL AND status = 'approved' AND group_key IS NOT NULL
-        """;
-
     public Task<Guid?> FindRunningAsync(EnvironmentChange change, CancellationToken cancellationToken) =>
         database.Requests.ReadAsync(
             connection => FindRunningAsync(connection, database.Dialect, change, cancellationToken), cancellationToken);
@@ -26,7 +18,7 @@ internal sealed class EnvironmentChanges(SqlDatabase database) : IEnvironmentCha
         var dialect = database.Dialect;
         var sql = $"""
             SELECT count(*) FROM approval_requests r
-            WHERE r.id {dialect.InQuery(PendingOrApproved)}
+            WHERE r.id {dialect.InQuery(PendingOrApprovedSql(dialect))}
               AND ({CollectedDecisions.TimeSql}) IS NULL AND NOT coalesce({SupersededSql.IsOutOfOrder}, false)
               AND (r.status = 'pending' OR ({EffectiveStatusSql.Is(EffectiveStatus.Approved, dialect)}))
               AND NOT EXISTS (SELECT 1 FROM approval_audit_log l WHERE l.approval_id = r.id AND l.type = 'erased')
@@ -67,7 +59,7 @@ internal sealed class EnvironmentChanges(SqlDatabase database) : IEnvironmentCha
             INSERT INTO environment_changes (policy_name, policy_version) VALUES (@Policy, @Version)
             ON CONFLICT (policy_name) DO UPDATE SET policy_version = excluded.policy_version;
             INSERT INTO start_groups (key, revision)
-            SELECT DISTINCT group_key, 1 FROM approval_requests WHERE id {dialect.InQuery(PendingOrApproved)}
+            SELECT DISTINCT group_key, 1 FROM approval_requests WHERE id {dialect.InQuery(PendingOrApprovedSql(dialect))}
             ON CONFLICT (key) DO UPDATE SET revision = start_groups.revision + 1, filled_revision = start_groups.filled_revision + 1
             """,
             new { change.Policy, change.Version }, token);
@@ -93,4 +85,13 @@ internal sealed class EnvironmentChanges(SqlDatabase database) : IEnvironmentCha
                 : approval;
         }
     }
+
+    /// <summary>The IDs of a policy's requests that have a group. SQLite would read every group to find the pending ones.</summary>
+    internal static string PendingOrApprovedSql(SqlDialect dialect) => $"""
+        SELECT id FROM approval_requests {dialect.Either("", "INDEXED BY approval_requests_pending_created")}
+        WHERE status = 'pending' AND policy_name = @Policy AND group_key IS NOT NULL
+        UNION ALL
+        SELECT id FROM approval_requests
+        WHERE policy_name = @Policy AND decided_at IS NOT NULL AND status = 'approved' AND group_key IS NOT NULL
+        """;
 }
