@@ -23,7 +23,7 @@ from wide_data import DEPLOYMENTS, Subjects, populate
 from wide_report import Column, print_gaps, print_table, timing_of
 
 START = "Start until ready"
-LONGEST_REPEATED_MS = 2000
+LONGEST_REPEATED_MS = 2500
 PASSWORD = "seven green lanterns drift north"
 
 
@@ -107,10 +107,12 @@ class Installation:
         form = client.form_of("/") if verb == "POST" else None
         return lambda: client.browse(words[0], form)
 
-    def time(self, call: Call) -> Cost:
+    def time(self, call: Call) -> None:
+        earlier = self.costs.get(call.name, [])
+        if earlier and earlier[-1].wall_ms > LONGEST_REPEATED_MS:
+            return
         cost = cost_of(self.server, self.prepare(call))
         self.costs[call.name].append(cost)
-        return cost
 
     def column(self, size: str) -> Column:
         timings = {
@@ -127,8 +129,7 @@ def time_call(call: Call, sites: list[Installation], repeats: int) -> None:
         for site in able:
             with contextlib.suppress(NotFound):
                 site.time(call)
-        if current.time(call).wall_ms > LONGEST_REPEATED_MS:
-            break
+        current.time(call)
 
 
 def measure(
@@ -167,7 +168,7 @@ def parse_options() -> argparse.Namespace:
         "--pause", type=float, default=3,
         help="seconds between the start and the first call")
     parser.add_argument(
-        "--repeats", type=int, default=5, help="calls after the first")
+        "--repeats", type=int, default=3, help="calls after the first")
     parser.add_argument(
         "--only", default="", help="a regular expression that selects calls")
     parser.add_argument("--cli", help="the CLI, if the folders have none")

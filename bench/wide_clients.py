@@ -18,7 +18,7 @@ HIDDEN_FIELD = re.compile(
 LIBC = ctypes.CDLL(None)
 QUIET_SECONDS = 0.003
 QUIET_CPU_MS = 0.15
-MOST_QUIET_CHECKS = 30
+MOST_QUIET_CHECKS = 10
 
 
 class Cost(NamedTuple):

@@ -26,6 +26,8 @@ REQUEST = {
     "context": {"build": 4711, "replicas": 3},
 }
 POLICY = {"approvers": [f"user:{APPROVER}"]}
+AUTOMATIC_POLICY = {
+    **POLICY, "autoApprove": {"not": {"path": "/ask", "op": "exists"}}}
 SCHEDULE = {
     "reason": "Weekend", "policies": ["{unused_policy}"], "timeZone": "UTC",
     "weekly": [{"from": "Fri 16:00", "until": "Mon 08:00"}],
@@ -173,7 +175,7 @@ def populate(
     calls like the rest if the build has no deployments.
     """
     server = subjects.server
-    subjects.send("PUT /api/policies/automatic", {"autoApprove": True})
+    subjects.send("PUT /api/policies/automatic", AUTOMATIC_POLICY)
     services = SERVICES if count else 1
     if count:
         create_originals(server, database)
