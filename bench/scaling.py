@@ -32,7 +32,7 @@ def call(
 
 
 def create(server: Server, **fields: object) -> str:
-    body = {"title": "Deploy", "approvers": [f"user:{APPROVER}"], **fields}
+    body = dict(title="Deploy", approvers=[f"user:{APPROVER}"], **fields)
     return str(call(server, "POST", "/approvals", body)["id"])
 
 

@@ -25,7 +25,7 @@ REQUEST = {
     "tags": {"team": "payments"},
     "context": {"build": 4711, "replicas": 3},
 }
-POLICY = {"approvers": [f"user:{APPROVER}"]}
+POLICY: dict[str, object] = {"approvers": [f"user:{APPROVER}"]}
 AUTOMATIC_POLICY = {
     **POLICY, "autoApprove": {"not": {"path": "/ask", "op": "exists"}}}
 SCHEDULE = {
