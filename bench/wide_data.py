@@ -26,7 +26,7 @@ REQUEST = {
     "context": {"build": 4711, "replicas": 3},
 }
 POLICY: dict[str, object] = {"approvers": [f"user:{APPROVER}"]}
-AUTOMATIC_POLICY = {
+AUTOMATIC_POLICY: dict[str, object] = {
     **POLICY, "autoApprove": {"not": {"path": "/ask", "op": "exists"}}}
 SCHEDULE = {
     "reason": "Weekend", "policies": ["{unused_policy}"], "timeZone": "UTC",
