@@ -13,12 +13,18 @@ public sealed class ClusterMembers(TimeProvider time) : IClusterMembers
     /// <summary>The members count as changing for this long after the last event, because shards move and are located in this time.</summary>
     public static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(10);
 
+    /// <summary>A node that has joined can need this long to compile its code, and is slow until then.</summary>
+    public static readonly TimeSpan WarmUpTime = TimeSpan.FromMinutes(1);
+
     private readonly Address?[] owners = new Address?[Shard.Count];
     private volatile View view = new(new Dictionary<UniqueAddress, bool>(), AreAllUp: false, IsConnected: false);
     private volatile bool hasRegionEnded;
     private long changedAt = time.GetTimestamp();
 
     public bool AreChanging => !view.AreAllUp || hasRegionEnded || time.GetElapsedTime(Volatile.Read(ref changedAt)) < SettleTime;
+
+    /// <summary>True while the host of a shard may run its timers late, so that the other nodes must take them over.</summary>
+    public bool MayDelayTimers => AreChanging || (HasSeveral && time.GetElapsedTime(Volatile.Read(ref changedAt)) < WarmUpTime);
 
     public NodeAddress? Leader { get; internal set; }
 

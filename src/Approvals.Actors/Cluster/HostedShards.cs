@@ -35,7 +35,7 @@ public sealed class HostedShards(TimeProvider time, ClusterMembers? members = nu
         }
     }
 
-    public bool MayBeMoving => members?.AreChanging == true;
+    public bool MayDelayTimers => members?.MayDelayTimers == true;
 
     /// <summary>How many shards have come to this node or left it since the start.</summary>
     public long Moves => Volatile.Read(ref moves);

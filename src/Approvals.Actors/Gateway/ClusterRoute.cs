@@ -51,8 +51,8 @@ internal sealed class ClusterRoute : IDisposable
         var execute = new ExecuteCommand(id, command, Guid.NewGuid(), sentAt + limit) { TraceParent = EntityTraces.Current };
         if (services.Members.IsOutOfReach(Shard.Of(id)))
             return Count(byStandIn, await AskStandInAsync(execute, sentAt));
-        // While members are changing, even a shard of this node can hold messages back, and a timer that is due has no time to wait.
-        var isUrgent = areChanging && command is ApprovalCommand.RunDueTimers && services.Active.Find(id) is null;
+        // After a change, a host can be slow, and even a shard of this node can hold messages back. A due timer has no time to wait.
+        var isUrgent = command is ApprovalCommand.RunDueTimers && services.Members.MayDelayTimers && services.Active.Find(id) is null;
         if (isUrgent && await AskStandInAsync(execute, sentAt) is var first and not CommandFailed { Failure: CommandFailure.NotTaken })
             return Count(byStandIn, first);
 

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Hosting;
 namespace Approvals.Actors.Timers;
 
 /// <summary>
-/// Runs late timers of all shards while the cluster membership is changing. A shard can then be without a host for seconds, or its host
+/// Runs late timers of all shards during and soon after a membership change. A shard can then be without a host for seconds, or its host
 /// can be cut off from the database or still be compiling its code. A host can also be unaware of a timer that a slow stand-in has
 /// committed. <see cref="DueScanner"/> alone would miss the deadline guarantee in each case.
 /// </summary>
@@ -37,8 +37,8 @@ public sealed class MovingShardScanner(
     {
         while (!cancellationToken.IsCancellationRequested)
         {
-            await Task.Delay(time.Align(shards.MayBeMoving ? ScanInterval : IdleInterval), time, cancellationToken);
-            if (!shards.MayBeMoving || !clock.IsKnown)
+            await Task.Delay(time.Align(shards.MayDelayTimers ? ScanInterval : IdleInterval), time, cancellationToken);
+            if (!shards.MayDelayTimers || !clock.IsKnown)
                 continue;
             var query = new DueTimerQuery
             {

@@ -19,6 +19,9 @@ public interface IShards
     /// <summary>The shards that no live node hosts, as far as this node knows.</summary>
     IReadOnlyList<short> Unhosted { get; }
 
-    /// <summary>True while the cluster membership is changing. A shard may then have no host before <see cref="Unhosted"/> lists it.</summary>
-    bool MayBeMoving => false;
+    /// <summary>
+    /// True during and soon after a change of the cluster membership. A shard may then have no host before <see cref="Unhosted"/> lists it,
+    /// or a host that is still slow.
+    /// </summary>
+    bool MayDelayTimers => false;
 }

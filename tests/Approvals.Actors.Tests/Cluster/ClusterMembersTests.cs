@@ -97,6 +97,17 @@ public sealed class ClusterMembersTests
         members.IsReachable(new NodeAddress(Other.Address.ToString(), 3)).ShouldBeNull();
     }
 
+    [Fact]
+    public void Timers_may_be_delayed_until_a_new_member_has_warmed_up()
+    {
+        Set(MemberStatus.Up, MemberStatus.Up);
+        time.Advance(ClusterMembers.WarmUpTime - TimeSpan.FromMilliseconds(1));
+        members.AreChanging.ShouldBeFalse();
+        members.MayDelayTimers.ShouldBeTrue();
+        time.Advance(TimeSpan.FromMilliseconds(1));
+        members.MayDelayTimers.ShouldBeFalse();
+    }
+
     private void ShouldSettle()
     {
         time.Advance(ClusterMembers.SettleTime - TimeSpan.FromMilliseconds(1));

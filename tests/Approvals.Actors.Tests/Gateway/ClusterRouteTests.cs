@@ -299,6 +299,22 @@ public sealed class ClusterRouteTests : RouteTestKit
     }
 
     [Fact]
+    public async Task Only_a_timer_bypasses_a_host_that_is_still_warming_up()
+    {
+        LetOtherJoin();
+        var timer = AskAsync(route, id, new ApprovalCommand.RunDueTimers());
+        await standIns.ExpectMsgAsync<ExecuteCommand>();
+        standIns.Reply(Done);
+        (await timer).ShouldBe(Done);
+
+        var vote = AskAsync(route, id);
+        var (execute, sender) = await ReceiveInRegionAsync();
+        execute.Command.ShouldNotBeOfType<ApprovalCommand.RunDueTimers>();
+        sender.Tell(Done);
+        (await vote).ShouldBe(Done);
+    }
+
+    [Fact]
     public async Task Timer_goes_to_the_shard_if_no_stand_in_is_free()
     {
         LoseOther();

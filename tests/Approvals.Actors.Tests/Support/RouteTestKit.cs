@@ -27,7 +27,7 @@ public abstract class RouteTestKit : EntityTestKit
         Here = new ActiveEntities(Time);
         Members = new ClusterMembers(Time);
         SetMembers(isOtherReachable: true);
-        Time.Advance(ClusterMembers.SettleTime);
+        Time.Advance(ClusterMembers.WarmUpTime);
         Clock.Observe(Journal.Now, Time.GetTimestamp());
     }
 
@@ -63,6 +63,13 @@ public abstract class RouteTestKit : EntityTestKit
 
     /// <summary>This node loses the other one, so that members are changing from now on.</summary>
     private protected void LoseOther() => SetMembers(isOtherReachable: false);
+
+    /// <summary>The other node has joined, and the members have settled since.</summary>
+    private protected void LetOtherJoin()
+    {
+        SetMembers(isOtherReachable: true);
+        Time.Advance(ClusterMembers.SettleTime);
+    }
 
     /// <summary>Advances the time by the delay after which a stand-in is asked.</summary>
     private protected Task PassStandInDelayAsync() => Time.Pass(Services.Options.StandInAfter);

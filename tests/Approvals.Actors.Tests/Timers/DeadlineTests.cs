@@ -259,7 +259,7 @@ public sealed class DeadlineTests
     public async Task Deadline_that_its_host_misses_during_a_membership_change_is_applied_by_another_node_within_one_second()
     {
         var (_, there) = await TwoPassiveApprovals();
-        await using var node = new Node(journal, time) { Shards = new ChangeableShards { MayBeMoving = true } };
+        await using var node = new Node(journal, time) { Shards = new ChangeableShards { MayDelayTimers = true } };
         await node.StartTimers();
         await time.PassUntil(TimeSpan.FromMilliseconds(100), () => IsDecided(there), "another node takes it");
         var decided = (Approval.Decided)journal.Stored(there)!;
@@ -370,7 +370,7 @@ public sealed class DeadlineTests
 
         public IReadOnlyList<short> Unhosted { get; init; } = [];
 
-        public bool MayBeMoving { get; init; }
+        public bool MayDelayTimers { get; init; }
     }
 
     private sealed class Nodes : List<Node>, IAsyncDisposable
