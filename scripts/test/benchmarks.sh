@@ -7,8 +7,8 @@ cd "$(dirname "$0")/../.."
 server=${APPROVALS_HOST:-$PWD/src/Approvals.Host/bin/Release/net11.0/Approvals.Host.dll}
 cli=${APPROVALS_CLI:-$PWD/src/Approvals.Cli/bin/Release/net11.0/approvals}
 export PATH="${APPROVALS_POSTGRES_BIN:+$APPROVALS_POSTGRES_BIN:}$PATH" PYTHONDONTWRITEBYTECODE=1
-# These servers live for seconds, so they delay their optimizations by 5 s. The value is hexadecimal.
-export DOTNET_TC_CallCountingDelayMs=1388
+# These servers live for seconds, so they warm up no page, and delay their optimizations by 5 s. That value is hexadecimal.
+export Testing__SkipPageWarmUp=true DOTNET_TC_CallCountingDelayMs=1388
 work=$(mktemp -d)
 trap 'wait; rm -rf "$work"' EXIT
 
