@@ -122,8 +122,15 @@ public sealed record FreezeSet(long Changes, IReadOnlyList<Freeze> All)
             [null, .. All.Append(freeze).SelectMany(other => list(other) ?? [])];
     }
 
-    private Freeze? LastFreezeOf(Approval approval, DateTimeOffset now) =>
-        Longest(Covering(approval, now)) is { } current ? LastAdjoining(current, next => AppliesTo(approval, next)) : null;
+    /// <summary>The freeze with which a request's hold ends. Its reason is that of the whole hold.</summary>
+    private Freeze? LastFreezeOf(Approval approval, DateTimeOffset now)
+    {
+        var active = Covering(approval, now);
+        if (Longest(active) is not { } current)
+            return null;
+        var last = LastAdjoining(current, next => AppliesTo(approval, next));
+        return last with { Reason = HoldReason.Of(active, last) };
+    }
 
     /// <summary>The only answer to "until when?": the last of the applicable freezes that follow this one without a gap.</summary>
     /// <remarks>Stored freezes are ordered by their start, so one pass follows a chain of any length.</remarks>

@@ -1,7 +1,7 @@
 namespace Approvals.Domain.Holds;
 
 /// <summary>Delays the decision to approve a request, or the start of an approved action.</summary>
-/// <param name="Reason">The reason for the freeze; null for a start time.</param>
+/// <param name="Reason">The reasons for the freezes; null for a start time.</param>
 /// <param name="Until">Null if the hold lasts until the freeze is lifted.</param>
 /// <param name="Ready">True if the request needs no more votes.</param>
 public sealed record Hold(HoldKind Kind, string? Reason, DateTimeOffset? Until, bool Ready)

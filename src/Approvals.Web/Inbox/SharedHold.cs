@@ -8,6 +8,7 @@ namespace Approvals.Web.Inbox;
 /// <param name="HoldsAll">False if the rows must say which of them are held.</param>
 public sealed record SharedHold(string Text, IReadOnlySet<Guid> Requests, bool HoldsAll)
 {
+    /// <param name="items">Only the requests that the confirmation decides, so that both counts on the page refer to them.</param>
     /// <returns>Null unless at least two requests have the same hold.</returns>
     public static SharedHold? Of(IReadOnlyList<BatchItem> items, Func<DateTimeOffset, string> writeTime)
     {

@@ -11,18 +11,36 @@ public sealed class AdjoiningFreezeTests
         Holiday with { Id = Guid.NewGuid(), Reason = "Weekend", From = Holiday.Until!.Value, Until = Start.AddDays(2) };
 
     [Theory]
-    [InlineData(-60, "Weekend")]
-    [InlineData(0, "Weekend")]
-    [InlineData(1, "Holiday")]
-    public void Hold_is_described_by_the_last_freeze_that_follows_without_a_gap(int gapMinutes, string reason)
+    [InlineData(-60, "Weekend", "Holiday; then Weekend")]
+    [InlineData(0, "Weekend", "Holiday; then Weekend")]
+    [InlineData(1, "Holiday", "Holiday")]
+    public void Hold_names_the_active_freeze_and_ends_with_the_last_that_follows_without_a_gap(int gapMinutes, string last, string reason)
     {
         Freeze[] freezes = [Holiday, Weekend with { From = Weekend.From.AddMinutes(gapMinutes) }];
-        var expected = new Hold(HoldKind.Freeze, reason, freezes.Single(freeze => freeze.Reason == reason).Until, Ready: true);
+        var expected = new Hold(HoldKind.Freeze, reason, freezes.Single(freeze => freeze.Reason == last).Until, Ready: true);
 
         Given(During(freezes), Requested(), Approved(Ann)).CurrentView().Hold.ShouldBe(expected);
         Given(Requested(Request() with { ValidForMs = 600_000 }), Approved(Ann), During(freezes))
             .CurrentView().StartHold.ShouldBe(expected);
         new FreezeSet(1, freezes).EndOfScope(Holiday).ShouldBe(expected.Until);
+    }
+
+    [Theory]
+    [InlineData(1, "Incident 1; Holiday")]
+    [InlineData(4, "Incident 4; Incident 3; Incident 2; 2 more")]
+    public void Longer_freeze_does_not_hide_a_newer_one(int count, string reason)
+    {
+        var longer = Holiday with { From = Start.AddDays(-1) };
+        var incidents = Enumerable.Range(1, count).Select(number => longer with
+        {
+            Id = Guid.NewGuid(),
+            Reason = $"Incident {number}",
+            From = longer.From.AddHours(number),
+            Until = Start.AddHours(1),
+        });
+
+        Given(During([longer, .. incidents]), Requested()).CurrentView().Hold
+            .ShouldBe(new Hold(HoldKind.Freeze, reason, Holiday.Until, Ready: false));
     }
 
     [Fact]
@@ -59,7 +77,7 @@ public sealed class AdjoiningFreezeTests
     [Fact]
     public void Rejection_names_the_end_of_the_last_freeze() =>
         Given(During(Holiday, Weekend), Requested(Request() with { ValidForMs = 600_000 }), Approved(Ann), Minutes(10))
-            .When(RunDueTimers()).Decision().Decision.Reason.ShouldEndWith("until 2026-02-02T09:30:00Z. Reason: Weekend");
+            .When(RunDueTimers()).Decision().Decision.Reason.ShouldEndWith("until 2026-02-02T09:30:00Z. Reason: Holiday; then Weekend");
 
     [Fact]
     public void Following_freeze_without_an_end_rejects_no_request_at_its_creation()
@@ -67,7 +85,8 @@ public sealed class AdjoiningFreezeTests
         var request = Request() with { WaitsForMs = 6 * 3_600_000 };
 
         Given(During(Holiday, Weekend with { Until = null })).When(Create(request)).Then(Opened()).CurrentView().Hold!.Until.ShouldBeNull();
-        Given(During(Holiday, Weekend)).When(Create(request)).Decision().Decision.Reason.ShouldEndWith("Reason: Weekend");
+        Given(During(Holiday, Weekend)).When(Create(request)).Decision().Decision.Reason
+            .ShouldEndWith("Reason: Holiday; then Weekend");
     }
 
     [Fact]

@@ -37,7 +37,8 @@ public sealed class HoldBoundaryTests
     {
         var held = Given(During(Holiday), Requested(), Approved(Ann));
 
-        held.When(During(Holiday, Incident)).When(RunDueTimers()).ThenUnchanged().CurrentView().Hold!.Reason.ShouldBe("Incident");
+        held.When(During(Holiday, Incident)).When(RunDueTimers()).ThenUnchanged().CurrentView().Hold
+            .ShouldBe(new Hold(HoldKind.Freeze, "Holiday; Incident", Incident.Until, Ready: true));
         held.When(Lifted()).CurrentView().Hold!.Reason.ShouldBe("Holiday");
     }
 

@@ -79,6 +79,21 @@ public sealed class PromisedHoldTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Bulk_approval_counts_only_the_held_requests_that_it_approves()
+    {
+        await FreezeAsync();
+        List<string> ids = [];
+        foreach (var build in Enumerable.Range(1, 4))
+            ids.Add(await places.CreateAsAsync(Job, new { title = $"Build {build}", approvers = Approvers, requireComment = build == 4 }));
+        await ExemptAsync(ids[0]);
+
+        var html = await places.PostAsync("/approvals/batch", "verdict=approve" + string.Concat(ids.Select(id => $"&ids={id}:1")));
+
+        html.ShouldContain("Approve 3 requests?");
+        html.ShouldContain("If approved, 2 requests stay on hold");
+    }
+
+    [Fact]
     public async Task Only_confirmations_promise_a_hold_and_every_place_shows_an_exemption()
     {
         await FreezeAsync();
