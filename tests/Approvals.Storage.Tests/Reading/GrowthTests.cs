@@ -4,6 +4,7 @@ using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Storage.Reading;
 using Approvals.Storage.Tests.Support;
+using Approvals.Testing;
 using Xunit.Abstractions;
 
 namespace Approvals.Storage.Tests.Reading;
@@ -74,13 +75,30 @@ public sealed class GrowthTests(ITestOutputHelper output)
         ["pending, common word"] = Pending with { Words = ["git"] },
     };
 
-    [Theory]
-    [InlineData(DatabaseOptions.Sqlite)]
-    [InlineData(DatabaseOptions.Postgres)]
-    public async Task Lists_do_not_scan_the_history(string provider)
+    [Fact]
+    public async Task Lists_do_not_scan_the_history_on_sqlite()
     {
-        await using var database =
-            provider == DatabaseOptions.Sqlite ? await SqliteFile.WithSchemaAsync() : await PostgresDatabaseOf.NewAsync();
+        await using var database = await SqliteFile.WithSchemaAsync();
+        await CheckAsync(database);
+    }
+
+    /// <summary>
+    /// Has its own server. Other tests' transactions and schema changes affect what a vacuum removes and what a session has cached,
+    /// and so the number of buffers that it reads.
+    /// </summary>
+    [Fact]
+    public async Task Lists_do_not_scan_the_history_on_postgres()
+    {
+        await using var server = await PostgresServer.StartNewAsync("autovacuum = off");
+        var connectionString = await server.CreateDatabaseAsync();
+        await using (var migrating = new PostgresDatabaseOf(connectionString))
+            await migrating.ServicesAsync();
+        await using var database = new PostgresDatabaseOf(connectionString);
+        await CheckAsync(database);
+    }
+
+    private async Task CheckAsync(Database database)
+    {
         await using var history = new GrowingHistory(database);
         await history.BeginAsync();
         var small = await MeasureAsync(history);
