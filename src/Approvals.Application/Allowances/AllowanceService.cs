@@ -100,7 +100,9 @@ public sealed class AllowanceService(
         return await SelectInForceAsync(own, cancellationToken).ConfigureAwait(false);
     }
 
-    /// <summary>Whether an allowance serves until its time is over. What ends it from outside, the policy or the rights of people, counts before its end is recorded.</summary>
+    /// <summary>
+    /// True if the allowance applies until it expires. A changed policy or a lost permission counts before the end is recorded.
+    /// </summary>
     public Task<bool> IsInForceAsync(Approval approval, CancellationToken cancellationToken) =>
         IsInForceAsync(approval, [], cancellationToken);
 
