@@ -30,7 +30,14 @@ internal static class FreezeSql
             FROM (SELECT clock_timestamp() AS at) now LEFT JOIN freezes f ON {IsOpen} ORDER BY f.starts_at, f.id
             """,
             null, row => (Freeze: row.IsDBNull(0) ? null : Read(row), Revision: row.GetInt64(11), Now: row.Time(12)), token);
-        return (new FreezeSet(rows[0].Revision, [.. rows.Select(row => row.Freeze).OfType<Freeze>()]), rows[0].Now);
+        var freezes = new FreezeSet(rows[0].Revision, [.. rows.Select(row => row.Freeze).OfType<Freeze>()]);
+        if (freezes.All.All(freeze => freeze.Environments is null))
+            return (freezes, rows[0].Now);
+
+        var moved = await connection.QueryAsync(
+            "SELECT policy_name, environment FROM environment_changes WHERE environment IS NOT NULL",
+            null, row => KeyValuePair.Create(row.GetString(0), row.GetString(1)), token);
+        return (freezes with { MovedPolicies = moved.ToDictionary(StringComparer.Ordinal) }, rows[0].Now);
     }
 
     public static Freeze Read(DbDataReader row) => new()

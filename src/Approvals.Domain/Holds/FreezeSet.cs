@@ -1,3 +1,5 @@
+using Approvals.Domain.Requests;
+
 namespace Approvals.Domain.Holds;
 
 /// <summary>A snapshot of the freezes that have not been lifted. It is the only answer to "what holds this request?".</summary>
@@ -5,6 +7,10 @@ namespace Approvals.Domain.Holds;
 public sealed record FreezeSet(long Changes, IReadOnlyList<Freeze> All)
 {
     public static FreezeSet None { get; } = new(0, []);
+
+    /// <summary>The current environment of each policy that has gained or changed one, by name.</summary>
+    /// <remarks>Null if no freeze names an environment.</remarks>
+    public IReadOnlyDictionary<string, string>? MovedPolicies { get; init; }
 
     public IEnumerable<Freeze> ActiveAt(DateTimeOffset now) => All.Where(freeze => freeze.IsActiveAt(now));
 
@@ -100,8 +106,18 @@ public sealed record FreezeSet(long Changes, IReadOnlyList<Freeze> All)
 
     private static Freeze? Longest(IEnumerable<Freeze> freezes) => freezes.MaxBy(freeze => freeze.Until ?? DateTimeOffset.MaxValue);
 
-    private static bool AppliesTo(Approval approval, Freeze freeze) =>
-        freeze.Covers(approval.Request) && !approval.Exemptions.Any(exemption => exemption.Freezes.Contains(freeze.Id));
+    private bool AppliesTo(Approval approval, Freeze freeze) =>
+        Covers(freeze, approval.Request) && !approval.Exemptions.Any(exemption => exemption.Freezes.Contains(freeze.Id));
+
+    /// <summary>A request is in the environment that its policy had at its creation, and in the one that the policy has now.</summary>
+    private bool Covers(Freeze freeze, ApprovalRequest request)
+    {
+        if (freeze.Covers(request))
+            return true;
+        return request.Policy?.Name is { } policy
+            && MovedPolicies?.GetValueOrDefault(policy) is { } environment
+            && freeze.Covers(policy, environment, request.Deployment?.Service);
+    }
 
     /// <summary>One test for each kind of request in a freeze's scope. A test says whether another freeze covers that kind too.</summary>
     private IEnumerable<Func<Freeze, bool>> ScopeTestsOf(Freeze freeze)

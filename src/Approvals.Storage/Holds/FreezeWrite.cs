@@ -30,10 +30,6 @@ internal sealed class FreezeWrite
     /// <summary>The database's time after the wait for the lock.</summary>
     public DateTimeOffset Now { get; }
 
-    /// <summary>For another change that no start may overlap.</summary>
-    public static Task LockAsync(DbConnection connection, SqlDialect dialect, CancellationToken token) =>
-        connection.ExecuteAsync($"{dialect.Lock(Lock)} SELECT 1", null, token);
-
     public static async Task<FreezeWrite> BeginAsync(DbConnection connection, SqlDialect dialect, CancellationToken token)
     {
         var rows = await connection.QueryAsync(
@@ -65,6 +61,14 @@ internal sealed class FreezeWrite
             revision,
         },
         token);
+
+    /// <summary>Makes every node read the freezes of environments again, because the policies in those environments change.</summary>
+    public Task ReviseEnvironmentsAsync(CancellationToken token) => connection.ExecuteAsync(
+        """
+        UPDATE freezes SET revision = @revision
+        WHERE environments IS NOT NULL AND lifted_at IS NULL AND (ends_at IS NULL OR ends_at > @Now)
+        """,
+        new { Now, revision }, token);
 
     /// <returns>False if the freeze has already ended.</returns>
     public async Task<bool> LiftAsync(Guid id, CancellationToken token) => await connection.ExecuteAsync(

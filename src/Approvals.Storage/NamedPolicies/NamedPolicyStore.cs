@@ -103,7 +103,8 @@ internal sealed class NamedPolicyStore(SqlDatabase database) : INamedPolicyStore
         var found = await FindEnvironmentChangesAsync(connection, changes, token);
         if (found.Count == 0)
             return;
-        await FreezeWrite.LockAsync(connection, database.Dialect, token);
+        var freezes = await FreezeWrite.BeginAsync(connection, database.Dialect, token);
+        await freezes.ReviseEnvironmentsAsync(token);
         foreach (var change in found)
         {
             if (!isRestore && await EnvironmentChanges.FindRunningAsync(connection, database.Dialect, change, token) is { } running)

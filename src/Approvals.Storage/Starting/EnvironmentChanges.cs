@@ -56,13 +56,13 @@ internal sealed class EnvironmentChanges(SqlDatabase database) : IEnvironmentCha
     public static Task RecordAsync(DbConnection connection, SqlDialect dialect, EnvironmentChange change, CancellationToken token) =>
         connection.ExecuteAsync(
             $"""
-            INSERT INTO environment_changes (policy_name, policy_version) VALUES (@Policy, @Version)
-            ON CONFLICT (policy_name) DO UPDATE SET policy_version = excluded.policy_version;
+            INSERT INTO environment_changes (policy_name, policy_version, environment) VALUES (@Policy, @Version, @To)
+            ON CONFLICT (policy_name) DO UPDATE SET policy_version = excluded.policy_version, environment = excluded.environment;
             INSERT INTO start_groups (key, revision)
             SELECT DISTINCT group_key, 1 FROM approval_requests WHERE id {dialect.InQuery(PendingOrApprovedSql(dialect))}
             ON CONFLICT (key) DO UPDATE SET revision = start_groups.revision + 1, filled_revision = start_groups.filled_revision + 1
             """,
-            new { change.Policy, change.Version }, token);
+            new { change.Policy, change.Version, change.To }, token);
 
     /// <summary>Sets <see cref="StartGroup.HasEnvironmentChanged"/>.</summary>
     /// <param name="approvals">Their groups must have been read before this call, so that a change in between outdates them.</param>

@@ -91,6 +91,32 @@ public abstract class EnvironmentChangeTests(EnvironmentChangeTests.Server serve
         (await PutAsync(to)).Expect(200);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Freeze_of_the_new_environment_holds_earlier_requests_without_a_group(bool isFrozenFirst)
+    {
+        (await PutAsync(policy, policy + "-other")).Expect(201);
+        (await PutAsync(null)).Expect(201);
+        var approved = await ApproveAsync(await AskAsync(policy, concurrency: null));
+        var freeze = isFrozenFirst ? await FreezeAsync() : null;
+        var pending = await AskAsync(policy, concurrency: null);
+
+        (await PutAsync(policy)).Expect(200);
+        freeze ??= await FreezeAsync();
+
+        (await StartAsync(approved)).Expect(408).String("code").ShouldBe("frozen");
+        (await Node.PostAsync(Ann, $"/api/approvals/{pending}/approve")).Expect(200).String("status").ShouldBe("pending");
+        (await Node.SendAsync(Root, HttpMethod.Delete, $"/api/freezes/{freeze}")).Expect(204);
+        (await StartAsync(approved)).Expect(200);
+
+        async Task<string> FreezeAsync()
+        {
+            var terms = new { reason = "Outage", environments = new[] { policy } };
+            return (await Node.PostAsync(Root, "/api/freezes", terms)).Expect(201).String("id");
+        }
+    }
+
     [Fact]
     public async Task Earlier_requests_with_a_group_cannot_start_or_replay_even_if_the_change_is_reverted()
     {

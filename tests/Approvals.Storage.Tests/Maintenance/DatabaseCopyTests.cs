@@ -94,7 +94,7 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
               '["fri 16:00 to mon 08:00"]', 'user:op', 29, 30, '["production"]', NULL);
             INSERT INTO ready_requests VALUES ('0199aaaa-0001-7000-8000-000000000017', '0199aaaa-0001-7000-8000-000000000016', NULL, 1);
             INSERT INTO start_groups VALUES ('key', 1, 31, 1, '{}', '0199aaaa-0001-7000-8000-000000000017', 1);
-            INSERT INTO environment_changes VALUES ('deploy', 2);
+            INSERT INTO environment_changes VALUES ('deploy', 2, 'production');
             INSERT INTO hidden_deployments VALUES ('shop', 'key', 34, 1);
             INSERT INTO refused_initiators VALUES ('key commit', 'user:bob', 33);
             INSERT INTO policy_notice_plans VALUES ('deploy', 2);
