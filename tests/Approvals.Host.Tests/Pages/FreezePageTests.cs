@@ -75,6 +75,22 @@ public sealed class FreezePageTests : IAsyncLifetime
         page.VisibleText().ShouldNotContain("New starts under this approval are frozen");
     }
 
+    [Theory]
+    [InlineData("/exempt")]
+    [InlineData("/override")]
+    public async Task Form_that_bypasses_freezes_lists_every_one_in_full(string form)
+    {
+        var request = await AskAsync();
+        var reasons = Enumerable.Range(1, 5).Select(number => $"{new string('x', 190)} incident {number}").ToList();
+        foreach (var reason in reasons)
+            (await olga.CallAsync(HttpMethod.Post, "/api/freezes", new { reason })).Status.ShouldBe(201);
+
+        var text = await olga.TextAsync(request + form);
+
+        text.ShouldContain("These 5 freezes apply to the request:");
+        reasons.ShouldAllBe(reason => text.Contains(reason, StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task Exemption_and_lift_warn_about_an_approval_that_is_older_than_a_hotfix()
     {
