@@ -30,4 +30,18 @@ public sealed class CopyTests(SqliteTestSite site)
         await Expect(ada.Page.Locator("[data-announce]")).ToContainTextAsync("Couldn't copy");
         (await ada.Page.EvaluateAsync<string>("getSelection().toString().trim()")).ShouldBe(key);
     }
+
+    [Fact]
+    public async Task Reload_of_a_new_key_reads_the_list_and_does_not_send_the_form_again()
+    {
+        await using var ada = await Person.SignInAsync(
+            site, "ada@example.com", roles: "operator", browser: site.Browser, path: "/keys/new");
+        await ada.Page.Locator("#key-name").FillAsync("reloaded");
+        await ada.Button("Create key").ClickAsync();
+        await Expect(ada.Page.Locator("html.js #new-key")).ToHaveCountAsync(1);
+
+        var response = await ada.Page.ReloadAsync();
+
+        response!.Request.Method.ShouldBe("GET");
+    }
 }

@@ -2,7 +2,7 @@ import * as desk from "./desk.js";
 import * as keyboard from "./keyboard.js";
 import * as list from "./list.js";
 import * as live from "./live.js";
-import { announce, refresh } from "./page.js";
+import { announce, at, refresh } from "./page.js";
 import { tellTimes } from "./times.js";
 
 document.documentElement.classList.add("js");
@@ -18,6 +18,8 @@ loadPicker();
 for (const type of ["focusin", "toggle", "part:shown"]) document.addEventListener(type, loadPicker, { capture: true });
 if (document.getElementById("review-view")) import("./review-view.js");
 if (document.querySelector("[data-policy-draft]")) import("./policy-editor.js");
+// A reload would send the form again, which creates another key if this one has been revoked.
+if (document.getElementById("new-key")) history.replaceState(null, "", at("/keys"));
 const alertSection = document.querySelector("[data-alerts]");
 if (alertSection) import("./alerts.js").then((alerts) => alerts.wire(alertSection));
 document.addEventListener("click", (event) => {
