@@ -43,7 +43,7 @@ public sealed class AdmissionService(
         var runs = request.Deployment is { Commit: { } commit } deployment
             ? await groups.FindCommitRunsAsync(deployment.Service, commit, cancellationToken).ConfigureAwait(false)
             : CommitRuns.None;
-        return admission.With(runs.PromotionOf(from, request.Deployment));
+        return admission.With(runs.PromotionOf(from, request.Deployment, request.HasLocalEdits));
     }
 
     /// <summary>Records the initiator of a commit's first run, because a refusal leaves no request to inherit from.</summary>

@@ -40,6 +40,10 @@ public sealed record CheckoutReport(string? Commit, IReadOnlyList<string> Uncomm
         ? null
         : $"The checkout differs from the CI run: the run is for commit {Short(CiCommit)}, but {Short(Commit ?? "none")} is checked out";
 
+    /// <summary>A pipeline pins only tracked files, and its own steps made its changes. Anywhere else, a person made them.</summary>
+    [JsonIgnore]
+    public bool HasLocalEdits => UncommittedCount > 0 && !TrackedOnly;
+
     private string UnpinnedFiles => TrackedOnly ? "Untracked files, ignored files" : "Ignored files";
 
     /// <returns>Null unless the value has exactly the members of a report.</returns>

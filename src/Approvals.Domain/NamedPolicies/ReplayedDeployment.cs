@@ -29,7 +29,7 @@ public static class ReplayedDeployment
         if (!NeedsRuns(past.Request, draft))
             return past.Request.Promotion;
         var earlier = runs.Runs.Where(run => HasStartedBefore(run, past)).Select(run => WithoutResultAfter(run, past.CreatedAt));
-        return (runs with { Runs = [.. earlier] }).PromotionOf(from, Of(past.Request, draft));
+        return (runs with { Runs = [.. earlier] }).PromotionOf(from, Of(past.Request, draft), past.Request.HasLocalEdits);
     }
 
     private static bool HasStartedBefore(GroupRun run, Approval past) =>

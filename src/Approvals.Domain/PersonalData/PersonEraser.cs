@@ -83,6 +83,7 @@ public static class PersonEraser
         Deployment = request.Deployment,
         IsRollback = request.Deployment is not null && request.IsRollback,
         Promotion = request.Promotion,
+        HasLocalEdits = request.HasLocalEdits,
         OrderTimeMs = request.Deployment is null ? null : request.OrderTimeMs,
         ValidForMs = request.ValidForMs,
         Allowance = request.Allowance,

@@ -114,6 +114,10 @@ public sealed record ApprovalRequest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Promotion? Promotion { get; init; }
 
+    /// <summary>True if a deployment runs from a checkout that a person has edited. Such a run is not a run of its commit.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasLocalEdits { get; init; }
+
     /// <summary>The commit of the source; null if there is none. An erasure keeps it only for a deployment.</summary>
     [JsonIgnore]
     public string? Commit => Source?.Head.Id ?? Deployment?.Commit;
@@ -329,5 +333,7 @@ public sealed record ApprovalRequest
     public bool KeepsFromDeciding(string principal) => !AllowSelfApproval && (principal == Requester.Text || principal == Initiator?.Text || OtherStarters?.Any(name => name.Text == principal) == true);
 
     /// <summary>How many files of the requester's checkout differ from its commit; null if the context does not say.</summary>
-    public int? UncommittedCount() => CheckoutReport.Read(Context.Parse().Member(CheckoutReport.Member))?.UncommittedCount;
+    public int? UncommittedCount() => ReadCheckout()?.UncommittedCount;
+
+    internal CheckoutReport? ReadCheckout() => CheckoutReport.Read(Context.Parse().Member(CheckoutReport.Member));
 }

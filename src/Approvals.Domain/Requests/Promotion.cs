@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Approvals.Common.Checkouts;
 
 namespace Approvals.Domain.Requests;
@@ -8,6 +9,10 @@ namespace Approvals.Domain.Requests;
 /// <param name="Instance">The instance of that environment in which the commit has not succeeded; otherwise null.</param>
 public sealed record Promotion(string From, CommitOutcome Outcome, string? Instance = null)
 {
+    /// <summary>True if the commit has run in that environment, but always with local edits.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool RanOnlyWithEdits { get; init; }
+
     /// <returns>Why the request is rejected; null if its policy promotes from nowhere, or if its commit has succeeded.</returns>
     internal static string? ObjectionTo(ApprovalRequest request)
     {
@@ -18,6 +23,8 @@ public sealed record Promotion(string From, CommitOutcome Outcome, string? Insta
             return $"This request names no service. {rule} Add --service.";
         if (deployment.Commit is null)
             return $"This request names no commit. {rule} Ask from a Git checkout.";
+        if (request.HasLocalEdits)
+            return $"The checkout has uncommitted files. {rule} Commit them, or set them aside with git stash --include-untracked.";
 
         var place = promotion.Instance is null ? promotion.From : $"{promotion.From} ({promotion.Instance})";
         var finding = promotion.Outcome switch
@@ -25,6 +32,7 @@ public sealed record Promotion(string From, CommitOutcome Outcome, string? Insta
             CommitOutcome.Failed => $"failed in {place}",
             CommitOutcome.Running => $"is still running in {place}",
             CommitOutcome.NoResult => $"started in {place}, but that run reported no result",
+            _ when promotion.RanOnlyWithEdits => $"has run in {place} only with uncommitted files",
             _ => $"has never run in {place}",
         };
         return $"Commit {CheckoutReport.Short(deployment.Commit)} of {deployment.Service} {finding}. {rule}";

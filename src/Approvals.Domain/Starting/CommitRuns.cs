@@ -35,15 +35,22 @@ public sealed record CommitRuns(IReadOnlyList<string> Environments, IReadOnlyLis
         .DistinctBy(run => DeploymentOf(run).Instance, StringComparer.Ordinal)
         .MaxBy(OutcomeOf);
 
-    /// <summary>What <c>promoteFrom</c> finds for a request of this commit.</summary>
+    /// <summary>What <c>promoteFrom</c> finds for a request of this commit. Runs with local edits show nothing about the commit.</summary>
     /// <param name="deployment">Null if the request is no deployment.</param>
-    public Promotion PromotionOf(string from, Deployment? deployment)
+    /// <param name="hasLocalEdits">True if the request deploys more than the commit, which no run has tried.</param>
+    public Promotion PromotionOf(string from, Deployment? deployment, bool hasLocalEdits)
     {
-        var run = DecidingRunIn(from);
+        if (hasLocalEdits)
+            return new Promotion(from, CommitOutcome.NeverRan);
+
+        var unedited = this with { Runs = [.. Runs.Where(run => !run.Approval!.Request.HasLocalEdits)] };
+        var run = unedited.DecidingRunIn(from);
         var outcome = OutcomeOf(run);
-        if (outcome == CommitOutcome.Succeeded || (deployment is not null && HasSucceededAs(deployment)))
+        if (outcome == CommitOutcome.Succeeded || (deployment is not null && unedited.HasSucceededAs(deployment)))
             return new Promotion(from, CommitOutcome.Succeeded);
-        return new Promotion(from, outcome, run?.Approval?.Request.Deployment?.Instance);
+        if (run is null)
+            return new Promotion(from, outcome) { RanOnlyWithEdits = DecidingRunIn(from) is not null };
+        return new Promotion(from, outcome, DeploymentOf(run).Instance);
     }
 
     /// <summary>True if the commit has succeeded in the group of this deployment.</summary>

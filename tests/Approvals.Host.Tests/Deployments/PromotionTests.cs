@@ -36,16 +36,36 @@ public abstract class PromotionTests(DeploymentServers servers)
     [Fact]
     public async Task Approver_is_warned_if_the_success_in_staging_had_uncommitted_files()
     {
-        var checkout = new { commit = Support.Sources.IdOf(1), uncommitted = Files, uncommittedCount = 1, exempt = Array.Empty<string>() };
-        var body = new { service = shop.Service, source = Support.Sources.At(1), context = new { build = 1, checkout } };
-        var staged = (await shop.SendAsync(Staging, body)).Expect(201).String("id");
-        (await shop.StartAsync(Staging, staged)).Expect(200);
-        (await shop.ReportAsync(Staging, staged, "succeeded")).Expect(200);
+        await SucceedAsync(Staging, EditedCheckout(isInCi: false));
 
-        var id = (await shop.AskAsync(Promoted, 1)).String("id");
+        var id = (await shop.AskAsync(Production, 1)).String("id");
 
         var warning = (await servers.Two.GetAsync(Ann, $"/api/approvals/{id}/vote-warning")).Expect(200);
         warning.Json.GetProperty("notices").GetRawText().ShouldContain("but with 1 uncommitted file.");
+    }
+
+    [Fact]
+    public async Task Run_with_local_edits_promotes_nothing_even_after_an_erasure()
+    {
+        var staged = await SucceedAsync(Staging, EditedCheckout(isInCi: false));
+        await SucceedAsync(Emergency, EditedCheckout(isInCi: false));
+        await ExpectRejectionAsync(1, "has run in staging only with uncommitted files");
+
+        (await servers.One.PostAsync(Root, $"/api/approvals/{staged}/erase", new { reason = "Retention" })).Expect(200);
+        await ExpectRejectionAsync(1, "has run in staging only with uncommitted files");
+
+        await shop.DeployAsync(Staging, 1);
+        (await shop.AskAsync(Promoted, 1)).String("status").ShouldBe("pending");
+    }
+
+    [Fact]
+    public async Task Local_edits_are_not_promoted_with_their_commit_but_those_of_a_pipeline_are()
+    {
+        await SucceedAsync(Staging, EditedCheckout(isInCi: true));
+
+        ReasonOf(await shop.SendAsync(Promoted, EditedCheckout(isInCi: false)))
+            .ShouldBe($"The checkout has uncommitted files. {Rule} Commit them, or set them aside with git stash --include-untracked.");
+        (await shop.SendAsync(Promoted, EditedCheckout(isInCi: true))).String("status").ShouldBe("pending");
     }
 
     [Fact]
@@ -144,6 +164,22 @@ public abstract class PromotionTests(DeploymentServers servers)
         var decision = created.Expect(201).Json.GetProperty("decision");
         (decision.GetProperty("outcome").GetString(), decision.GetProperty("cause").GetString()).ShouldBe(("rejected", "auto"));
         return decision.GetProperty("reason").GetString();
+    }
+
+    private object EditedCheckout(bool isInCi)
+    {
+        var commit = Support.Sources.IdOf(1);
+        var checkout = new { commit, uncommitted = Files, uncommittedCount = 1, exempt = Array.Empty<string>(), trackedOnly = isInCi };
+        return new { service = shop.Service, source = Support.Sources.At(1), context = new { build = 1, checkout } };
+    }
+
+    private async Task<string> SucceedAsync(User key, object body)
+    {
+        var created = (await shop.SendAsync(key, body)).Expect(201);
+        var id = created.String("status") == "pending" ? await shop.ApproveAsync(created) : created.String("id");
+        (await shop.StartAsync(key, id)).Expect(200);
+        (await shop.ReportAsync(key, id, "succeeded")).Expect(200);
+        return id;
     }
 
     private async Task ExpectRejectionAsync(int commit, string finding) => ReasonOf(await shop.AskAsync(Promoted, commit))
