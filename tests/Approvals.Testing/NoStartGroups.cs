@@ -1,5 +1,6 @@
 using Approvals.Application.Reading;
 using Approvals.Domain;
+using Approvals.Domain.Requests;
 using Approvals.Domain.Starting;
 
 namespace Approvals.Testing;
@@ -13,6 +14,9 @@ public sealed class NoStartGroups : IStartGroups
 
     public Task<CommitRuns> FindCommitRunsAsync(string service, string commit, CancellationToken cancellationToken) =>
         Task.FromResult(CommitRuns.None);
+
+    public Task<IReadOnlyList<Deployment>> FindStartedGroupsAsync(
+        string service, string environment, CancellationToken cancellationToken) => Task.FromResult<IReadOnlyList<Deployment>>([]);
 
     public Task<IReadOnlyList<Approval>> FindSinceLastStartAsync(
         Approval approval, StartGroup group, CancellationToken cancellationToken) =>

@@ -38,12 +38,21 @@ public sealed class AdmissionService(
         CreateApprovalRequest draft, Starters starters, PolicySet policies, CancellationToken cancellationToken)
     {
         var admission = await JudgeAsync(draft, starters, policies, cancellationToken).ConfigureAwait(false);
-        if (admission.Request is not { Policy: { } policy } request || policies.Find(policy.Name)?.Document.PromoteFrom is not { } from)
+        if (admission.Request is not { Policy: { } policy } request)
             return admission;
-        var runs = request.Deployment is { Commit: { } commit } deployment
+        var from = policies.Find(policy.Name)?.Document.PromoteFrom;
+        var isRollback = request is { IsRollback: true, Deployment: not null };
+        if (from is null && !isRollback)
+            return admission;
+
+        var history = request.Deployment is { Commit: { } commit } deployment
             ? await groups.FindCommitRunsAsync(deployment.Service, commit, cancellationToken).ConfigureAwait(false)
             : CommitRuns.None;
-        return admission.With(runs.PromotionOf(from, request.Deployment, request.HasLocalEdits));
+        if (from is not null)
+            admission = admission.With(history.PromotionOf(from, request.Deployment, request.HasLocalEdits));
+        if (isRollback && await CheckRollbackAsync(admission.Request!, history, cancellationToken).ConfigureAwait(false) is { } objection)
+            return admission.WithError("rollback", objection);
+        return admission;
     }
 
     /// <summary>Records the initiator of a commit's first run, because a refusal leaves no request to inherit from.</summary>
@@ -55,6 +64,17 @@ public sealed class AdmissionService(
         var earlier = await attempts.FindAsync(group, cancellationToken).ConfigureAwait(false);
         if (earlier.All(approval => approval.Request.Commit != commit.Id))
             await attempts.AddRefusedAsync(group, commit, run.Initiator, cancellationToken).ConfigureAwait(false);
+    }
+
+    private async Task<string?> CheckRollbackAsync(ApprovalRequest request, CommitRuns history, CancellationToken cancellationToken)
+    {
+        var deployment = request.Deployment!;
+        var runs = await groups.FindRunsAsync(GroupKey.Of(deployment), before: null, cancellationToken).ConfigureAwait(false);
+        if (runs.Live is not null || runs.Later.Count > 0)
+            return RollbackRules.ObjectionTo(request, runs, history);
+        var (service, environment) = (deployment.Service, deployment.Environment);
+        var started = await groups.FindStartedGroupsAsync(service, environment, cancellationToken).ConfigureAwait(false);
+        return RollbackRules.ObjectionWithoutRuns(deployment, started);
     }
 
     private async ValueTask<Admission> JudgeAsync(

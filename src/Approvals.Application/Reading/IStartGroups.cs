@@ -1,4 +1,5 @@
 using Approvals.Domain;
+using Approvals.Domain.Requests;
 using Approvals.Domain.Starting;
 
 namespace Approvals.Application.Reading;
@@ -23,6 +24,10 @@ public interface IStartGroups
     /// <summary>The runs of one commit in all groups of a service.</summary>
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
     Task<CommitRuns> FindCommitRunsAsync(string service, string commit, CancellationToken cancellationToken);
+
+    /// <summary>The groups of a service in one environment that have had a run. Only a first rollback needs this slow read.</summary>
+    /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
+    Task<IReadOnlyList<Deployment>> FindStartedGroupsAsync(string service, string environment, CancellationToken cancellationToken);
 
     /// <summary>The earlier requests of the group since its last start, in any state and with their comments, newest first.</summary>
     /// <param name="group">The request's group.</param>

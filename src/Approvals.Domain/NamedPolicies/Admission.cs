@@ -63,6 +63,10 @@ public sealed record Admission
     /// <summary>Adds the result of <c>promoteFrom</c>, which depends on the runs of the admitted request's commit.</summary>
     public Admission With(Promotion promotion) => this with { Request = Request! with { Promotion = promotion } };
 
+    /// <summary>Replaces the admitted request with an error that depends on earlier runs.</summary>
+    public Admission WithError(string field, string message) =>
+        this with { Request = null, Errors = new Dictionary<string, string[]>(StringComparer.Ordinal) { [field] = [message] } };
+
     /// <summary>The named policy under which the request would be made; null if there is none.</summary>
     public static NamedPolicy? PolicyFor(CreateApprovalRequest draft, Caller caller, PolicySet policies) =>
         draft.Policy is null ? policies.DefaultFor(caller) : policies.For(caller).FirstOrDefault(policy => policy.Name == draft.Policy);

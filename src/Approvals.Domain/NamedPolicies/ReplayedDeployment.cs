@@ -28,7 +28,9 @@ public static class ReplayedDeployment
             return null;
         if (!NeedsRuns(past.Request, draft))
             return past.Request.Promotion;
-        var earlier = runs.Runs.Where(run => HasStartedBefore(run, past)).Select(run => WithoutResultAfter(run, past.CreatedAt));
+        var earlier = runs.Runs.Where(run => HasStartedBefore(run, past))
+            .Select(run => WithoutResultAfter(run, past.CreatedAt))
+            .Select(run => run.RolledBackAt > past.CreatedAt ? run with { RolledBackAt = null } : run);
         return (runs with { Runs = [.. earlier] }).PromotionOf(from, Of(past.Request, draft), past.Request.HasLocalEdits);
     }
 

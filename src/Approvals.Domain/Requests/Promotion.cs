@@ -13,6 +13,10 @@ public sealed record Promotion(string From, CommitOutcome Outcome, string? Insta
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool RanOnlyWithEdits { get; init; }
 
+    /// <summary>True if the commit succeeded in that environment, and counts as failed because a rollback has removed it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool WasRolledBack { get; init; }
+
     /// <returns>Why the request is rejected; null if its policy promotes from nowhere, or if its commit has succeeded.</returns>
     internal static string? ObjectionTo(ApprovalRequest request)
     {
@@ -29,6 +33,7 @@ public sealed record Promotion(string From, CommitOutcome Outcome, string? Insta
         var place = promotion.Instance is null ? promotion.From : $"{promotion.From} ({promotion.Instance})";
         var finding = promotion.Outcome switch
         {
+            CommitOutcome.Failed when promotion.WasRolledBack => $"was rolled back in {place}",
             CommitOutcome.Failed => $"failed in {place}",
             CommitOutcome.Running => $"is still running in {place}",
             CommitOutcome.NoResult => $"started in {place}, but that run reported no result",

@@ -33,7 +33,7 @@ public sealed record CommitRuns(IReadOnlyList<string> Environments, IReadOnlyLis
     public GroupRun? DecidingRunIn(string environment) => Runs
         .Where(run => DeploymentOf(run).Environment == environment)
         .DistinctBy(run => DeploymentOf(run).Instance, StringComparer.Ordinal)
-        .MaxBy(OutcomeOf);
+        .MaxBy(run => (OutcomeOf(run), run.RolledBackAt is not null));
 
     /// <summary>What <c>promoteFrom</c> finds for a request of this commit. Runs with local edits show nothing about the commit.</summary>
     /// <param name="deployment">Null if the request is no deployment.</param>
@@ -43,19 +43,25 @@ public sealed record CommitRuns(IReadOnlyList<string> Environments, IReadOnlyLis
         if (hasLocalEdits)
             return new Promotion(from, CommitOutcome.NeverRan);
 
-        var unedited = this with { Runs = [.. Runs.Where(run => !run.Approval!.Request.HasLocalEdits)] };
+        var unedited = this with { Runs = [.. Runs.Where(IsUnedited)] };
         var run = unedited.DecidingRunIn(from);
         var outcome = OutcomeOf(run);
-        if (outcome == CommitOutcome.Succeeded || (deployment is not null && unedited.HasSucceededAs(deployment)))
+        if (deployment is not null && HasSucceededAs(deployment))
             return new Promotion(from, CommitOutcome.Succeeded);
         if (run is null)
             return new Promotion(from, outcome) { RanOnlyWithEdits = DecidingRunIn(from) is not null };
-        return new Promotion(from, outcome, DeploymentOf(run).Instance);
+        if (outcome != CommitOutcome.Succeeded)
+            return new Promotion(from, outcome, DeploymentOf(run).Instance);
+        if (run.RolledBackAt is not null)
+            return new Promotion(from, CommitOutcome.Failed, DeploymentOf(run).Instance) { WasRolledBack = true };
+        return new Promotion(from, CommitOutcome.Succeeded);
     }
 
-    /// <summary>True if the commit has succeeded in the group of this deployment.</summary>
-    private bool HasSucceededAs(Deployment deployment) =>
-        Runs.Any(run => DeploymentOf(run) == deployment && OutcomeOf(run) == CommitOutcome.Succeeded);
+    /// <summary>True if the commit has succeeded in the group of this deployment, without local edits.</summary>
+    internal bool HasSucceededAs(Deployment deployment) =>
+        Runs.Any(run => IsUnedited(run) && DeploymentOf(run) == deployment && OutcomeOf(run) == CommitOutcome.Succeeded);
+
+    private static bool IsUnedited(GroupRun run) => !run.Approval!.Request.HasLocalEdits;
 
     private static Deployment DeploymentOf(GroupRun run) => run.Approval!.Request.Deployment!;
 }

@@ -10,6 +10,10 @@ public sealed record GroupRun(GroupStart Place, RunState State, DateTimeOffset A
     /// <summary>Null if the request named no commit, or if it was lost.</summary>
     public string? Commit => Approval?.Request.Commit;
 
+    /// <summary>When the rollback that removed this run's commit was requested; null if none has started.</summary>
+    /// <remarks>Only the runs in <see cref="CommitRuns"/> have it.</remarks>
+    public DateTimeOffset? RolledBackAt { get; init; }
+
     /// <summary>Each run once, with its newest request.</summary>
     /// <param name="started">Started requests, newest first, each with its <see cref="Domain.Approval.Group"/>.</param>
     public static IReadOnlyList<GroupRun> DistinctOf(IReadOnlyList<Approval.Decided> started)

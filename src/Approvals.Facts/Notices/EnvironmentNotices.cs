@@ -21,11 +21,13 @@ public static class EnvironmentNotices
     {
         var outcome = CommitRuns.OutcomeOf(run);
         var there = run.Approval!.Request.Deployment!;
-        var namesInstance = there.Instance is not null && outcome != CommitOutcome.Succeeded;
+        var wasRolledBack = outcome == CommitOutcome.Succeeded && run.RolledBackAt is not null;
+        var namesInstance = there.Instance is not null && (outcome != CommitOutcome.Succeeded || wasRolledBack);
         var place = namesInstance ? $"{there.Environment} ({NoticeText.Line(there.Instance!, int.MaxValue)})" : there.Environment;
         var uncommitted = run.Approval.Request.UncommittedCount() ?? 0;
         var (verb, detail) = outcome switch
         {
+            CommitOutcome.Succeeded when wasRolledBack => ("succeeded", ", but was then rolled back."),
             CommitOutcome.Succeeded when uncommitted > 0 => ("succeeded", $", but with {Quantity.Of(uncommitted, "uncommitted file")}."),
             CommitOutcome.Succeeded => ("succeeded", "."),
             CommitOutcome.Failed => ("failed", "."),
@@ -36,7 +38,7 @@ public static class EnvironmentNotices
         {
             At = run.At,
             Detail = detail,
-            IsWarning = outcome == CommitOutcome.Failed || (outcome == CommitOutcome.Succeeded && uncommitted > 0),
+            IsWarning = outcome == CommitOutcome.Failed || wasRolledBack || (outcome == CommitOutcome.Succeeded && uncommitted > 0),
         };
     }
 }

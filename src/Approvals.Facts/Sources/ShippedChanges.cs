@@ -75,7 +75,11 @@ public sealed class ShippedChanges(Approval approval)
         if (Mark == ChangeMark.Rollback)
         {
             var isUncounted = change.Comparison is null && live?.IsAhead == true;
-            return new RequestNotice("This request is a rollback") { Detail = isUncounted ? ". It is behind the live commit." : detail };
+            if (isUncounted)
+                detail = ". It is behind the live commit.";
+            if (change.Comparison?.Added is { Count: > 0 } added)
+                detail += $" It also adds {CommitCounts.Of(added)}.";
+            return new RequestNotice("This request is a rollback") { Detail = detail };
         }
 
         if (live is not null && change.GoesBackFrom.Contains(live))

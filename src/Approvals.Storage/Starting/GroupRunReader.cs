@@ -26,6 +26,9 @@ internal sealed class GroupRunReader(DbConnection connection, SqlDialect dialect
     /// <summary>No more than this many started requests of a group are read.</summary>
     private const int OldestRun = 200;
 
+    /// <summary>A rollback that follows a commit by more than this many runs says nothing about that commit.</summary>
+    private const int FollowingRuns = 50;
+
     /// <summary>Adds <see cref="StartGroup.Baseline"/> to a state that has its group.</summary>
     public async Task<Approval> WithBaselineAsync(Approval approval)
     {
@@ -109,7 +112,14 @@ internal sealed class GroupRunReader(DbConnection connection, SqlDialect dialect
         var ids = await connection.QueryAsync(CommitRunsSql(dialect), values, row => row.GetGuid(0), cancellationToken);
         var started = ids.Count == 0 ? [] : await LoadAsync([.. ids]);
         var grouped = await StartGroups.AttachAsync(connection, dialect, started, cancellationToken);
-        return CommitRuns.Of(found, grouped.Cast<Approval.Decided>());
+        var runs = CommitRuns.Of(found, grouped.Cast<Approval.Decided>());
+
+        Dictionary<string, DateTimeOffset?> rollbacks = [];
+        foreach (var latest in runs.Runs.DistinctBy(KeyOf))
+            rollbacks[KeyOf(latest)] = FollowingRun.RollbackOf(commit, await FindFollowingAsync(latest.Approval!))?.CreatedAt;
+        return runs with { Runs = [.. runs.Runs.Select(run => run with { RolledBackAt = rollbacks[KeyOf(run)] })] };
+
+        static string KeyOf(GroupRun run) => run.Approval!.Group!.Key;
     }
 
     internal static string CommitRunsSql(SqlDialect dialect) => $"""
@@ -136,6 +146,22 @@ internal sealed class GroupRunReader(DbConnection connection, SqlDialect dialect
     private Task<IReadOnlyList<Start>> FindStartedAsync(StartGroup group, Approval? before, int limit) => connection.QueryAsync(
         StartedSql(dialect, limit), StartGroups.RangeBefore(before, group),
         row => new Start(row.GetGuid(0), row.Time(1), row.Time(2), group), cancellationToken);
+
+    private async Task<IReadOnlyList<FollowingRun>> FindFollowingAsync(Approval run)
+    {
+        if (run.Group!.Newest?.Id == run.Id)
+            return [];
+        return await connection.QueryAsync(
+            $"""
+            SELECT r.deployed_commit, r.is_rollback IS NOT NULL, r.created_at FROM approval_requests r
+            WHERE group_key = @Key AND {StartGroups.Status(dialect)} = 'approved'
+              AND order_at >= @orderAt AND (order_at, created_at, id) > (@orderAt, @CreatedAt, @Id)
+              AND {HasStarted}
+            ORDER BY order_at, created_at, id LIMIT {FollowingRuns}
+            """,
+            StartGroups.RangeBefore(run, run.Group), row => new FollowingRun(row.TextOrNull(0), row.GetBoolean(1), row.Time(2)),
+            cancellationToken);
+    }
 
     private async Task<IReadOnlyList<Approval>> ReadUnstartedAsync(StartGroup group, Approval? before)
     {

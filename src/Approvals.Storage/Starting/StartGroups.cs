@@ -2,6 +2,7 @@ using System.Data.Common;
 using System.Text.Json;
 using Approvals.Application.Reading;
 using Approvals.Domain;
+using Approvals.Domain.Requests;
 using Approvals.Domain.Starting;
 
 namespace Approvals.Storage.Starting;
@@ -39,6 +40,15 @@ internal sealed class StartGroups(SqlDatabase database) : IStartGroups
         database.Requests.ReadAsync(
             connection => new GroupRunReader(connection, database.Dialect, cancellationToken).ReadAsync(service, commit),
             cancellationToken);
+
+    public Task<IReadOnlyList<Deployment>> FindStartedGroupsAsync(
+        string service, string environment, CancellationToken cancellationToken) => database.Lists.QueryAsync(
+        $"""
+        SELECT DISTINCT r.concurrency FROM approval_requests r
+        WHERE r.service = @service AND r.environment = @environment AND r.status = 'approved' AND {GroupRunReader.HasStarted}
+        ORDER BY 1
+        """,
+        new { service, environment }, row => Deployment.OfTarget(row.GetString(0)), cancellationToken);
 
     public async Task<IReadOnlyList<Approval>> FindSinceLastStartAsync(
         Approval approval, StartGroup group, CancellationToken cancellationToken)
