@@ -94,6 +94,9 @@ internal sealed class ApprovedRun(Session session, ApprovalsClient client, RunRe
         try
         {
             exitCode = await child!.RunAsync();
+            // A script can continue after its interrupted step, or exit with 0 from a trap.
+            if (exitCode == 0 && child.WasInterrupted)
+                return new ResultReport(ResultOutcome.Failed, Message: "The command was interrupted, and then exited with 0.");
             return new ResultReport(exitCode == 0 ? ResultOutcome.Succeeded : ResultOutcome.Failed, exitCode);
         }
         catch (Win32Exception fault)

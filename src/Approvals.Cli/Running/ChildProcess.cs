@@ -18,6 +18,9 @@ internal sealed class ChildProcess(ProcessStartInfo start, byte[]? input) : IDis
     private readonly GroupSignalDetector detector = new();
     private readonly LastWarning lastWarning = new();
 
+    /// <summary>True if a signal has reached the command before it ended.</summary>
+    public bool WasInterrupted { get; private set; }
+
     /// <summary>Takes a signal that the CLI has received.</summary>
     public void Receive(PosixSignal signal)
     {
@@ -48,9 +51,10 @@ internal sealed class ChildProcess(ProcessStartInfo start, byte[]? input) : IDis
         await Task.WhenAll(forwarding, watching).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
         // A signal to the process group can end the command before the CLI has handled the same signal.
-        if (!tree.IsSignalled && process.ExitCode != 0 && await detector.TakeSignalAsync(CancellationToken.None) is { } signal)
+        if (!tree.IsSignalled && await detector.TakeSignalAsync(CancellationToken.None) is { } signal)
             tree.Forward(signal, hasReachedGroup: true);
-        if (tree.IsSignalled)
+        WasInterrupted = tree.IsSignalled;
+        if (WasInterrupted)
             await tree.StopAsync(lastWarning.Received);
         return process.ExitCode;
     }

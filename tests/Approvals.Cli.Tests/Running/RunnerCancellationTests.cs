@@ -88,6 +88,23 @@ public sealed class RunnerCancellationTests : IClassFixture<RealService>, IDispo
         Read("tool.log").ShouldBe($"ready\n{signal}\ncleaned up\n");
     }
 
+    [Theory]
+    [InlineData(Runner.GitHub, "SIGINT")]
+    [InlineData(Runner.GitLabShell, "SIGTERM")]
+    public async Task Interrupted_script_has_failed_even_if_it_exits_with_0(Runner runner, string signal)
+    {
+        scripts.Folder.Write("careless.sh", "trap true TERM\n./tool\ntrue\n");
+        var (shell, id) = await StartAsync("run", "bash careless.sh");
+        using var step = shell;
+
+        await CancelAsync(step, runner);
+        await LoggedAsync(signal);
+        await scripts.RunAsync("kill -USR1 $(cat tool.pid)");
+
+        (await step.EndAsync()).Exit.ShouldBe(0, step.Error);
+        ((string?)(await scripts.Ann.GetAsync(id))["result"]?["outcome"]).ShouldBe("failed", step.Error);
+    }
+
     [Fact]
     public async Task Make_stops_after_a_signal_to_its_group()
     {
