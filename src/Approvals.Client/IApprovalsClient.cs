@@ -51,7 +51,7 @@ public interface IApprovalsClient
         try
         {
             cancellationToken.ThrowIfCancellationRequested();
-            await ApprovedAction.RunAsync(started, ActAsync, cancellationToken).ConfigureAwait(false);
+            result = await ApprovedAction.RunAsync(started, ActAsync, cancellationToken).ConfigureAwait(false);
             return value;
         }
         catch (Exception failure)
@@ -66,7 +66,8 @@ public interface IApprovalsClient
                 .ConfigureAwait(false);
         }
 
-        async Task ActAsync(Approval approval, CancellationToken stop) => value = await action(approval, stop).ConfigureAwait(false);
+        async Task<object?> ActAsync(Approval approval, CancellationToken stop) =>
+            value = await action(approval, stop).ConfigureAwait(false);
     }
 
     /// <summary>

@@ -42,6 +42,27 @@ public sealed class DeploymentTests(ServiceProcess service) : IAsyncLifetime
         receipt.Deployment.ShouldBe(approval.Deployment);
     }
 
+    [Theory]
+    [InlineData(0, ResultOutcome.Succeeded)]
+    [InlineData(true, ResultOutcome.Succeeded)]
+    [InlineData("3", ResultOutcome.Succeeded)]
+    [InlineData(3, ResultOutcome.Failed)]
+    [InlineData(false, ResultOutcome.Failed)]
+    public async Task Action_that_returns_false_or_an_exit_code_has_failed(object value, ResultOutcome outcome)
+    {
+        var id = Guid.Empty;
+
+        (await Client.RunAsync(Shop, ActAsync)).ShouldBe(value);
+
+        (await Client.GetAsync(id)).Result!.Outcome.ShouldBe(outcome);
+
+        Task<object> ActAsync(Approval started, CancellationToken token)
+        {
+            id = started.Id;
+            return Task.FromResult(value);
+        }
+    }
+
     [Fact]
     public async Task Nested_gate_does_not_wait_for_its_parent_and_its_retry_finds_the_same_request()
     {

@@ -60,6 +60,20 @@ class Deployments(Job):
         receipt = Receipt.verify(client.receipt(approval.id), client.key_set())
         self.assertEqual(receipt.deployment, deployment)
 
+    def test_function_that_returns_a_failure_has_failed(self) -> None:
+        failed = subprocess.CompletedProcess([], 3)
+        for value in (3, False, failed):
+            self.assertIs(self.deploy(self.staging, lambda: value), value)
+            with self.assertRaisesRegex(Rejected, "failed in staging"):
+                self.deploy(self.production)
+
+    def test_function_that_returns_another_value_succeeds(self) -> None:
+        succeeded = subprocess.CompletedProcess([], 0)
+        for value in (0, True, "3", succeeded):
+            self.commit(f"Return {value}")
+            self.deploy(self.staging, lambda: value)
+            self.assertEqual(self.deploy(self.production, lambda: "ok"), "ok")
+
     def test_commit_is_compared_with_the_live_one(self) -> None:
         self.deploy(self.staging)
         self.commit("Newest")

@@ -9,7 +9,8 @@ import { environment } from "./step.js";
 
 const mostIds = 32;
 
-let calls: AsyncLocalStorage<string[]> | undefined;
+/** The approvals whose functions enclose the running code, outermost first. */
+let calls: AsyncLocalStorage<Approval[]> | undefined;
 
 const parentIds = "APPROVALS_PARENT_IDS";
 const inheritedValue = environment(parentIds);
@@ -22,17 +23,23 @@ const running: string[] = [];
 
 /** Runs an action, and names it to nested calls and to child processes. */
 export async function enclose<R>(approval: Approval, action: () => R): Promise<Awaited<R>> {
-  if (!hasGroup(approval) || !builtins.AsyncLocalStorage) return await action();
-  const { id } = approval;
+  if (!builtins.AsyncLocalStorage) return await action();
   calls ??= new builtins.AsyncLocalStorage();
-  running.push(id);
+  const enclosing = [...(calls.getStore() ?? []), approval];
+  if (!hasGroup(approval)) return await calls.run(enclosing, action);
+  running.push(approval.id);
   publishRunning();
   try {
-    return await calls.run([...(calls.getStore() ?? []), id], action);
+    return await calls.run(enclosing, action);
   } finally {
-    running.splice(running.indexOf(id), 1);
+    running.splice(running.indexOf(approval.id), 1);
     publishRunning();
   }
+}
+
+/** Whether the running code belongs to the function of this approval. */
+export function isInside(id: string): boolean {
+  return calls?.getStore()?.some((approval) => approval.id === id) ?? false;
 }
 
 export function hasParentActions(): boolean {
@@ -63,5 +70,6 @@ export function enclosingIds(): string[] {
   const inherited = ["APPROVALS_ENCLOSING_IDS", "APPROVALS_ID"].flatMap((name) => environment(name)?.split(",") ?? []);
   // Other characters could be invalid in a header.
   const ids = inherited.map((id) => id.trim()).filter((id) => /^[\w-]+$/.test(id));
-  return [...ids, ...(calls?.getStore() ?? [])].slice(0, mostIds);
+  const own = (calls?.getStore() ?? []).filter(hasGroup).map((approval) => approval.id);
+  return [...ids, ...own].slice(0, mostIds);
 }

@@ -1,6 +1,9 @@
 import { canStopAllWork, sendBlocking } from "./blocking-send.js";
+import type { ResultReport } from "./contracts.js";
+import { isInside } from "./enclosing.js";
 import type { PlainRequest } from "./exchange.js";
 import { log } from "./log.js";
+import { exitResult, stoppedResult } from "./results.js";
 import { pause } from "./timing.js";
 
 const numbers = { SIGHUP: 1, SIGINT: 2, SIGTERM: 15 };
@@ -24,10 +27,10 @@ interface Wait {
 /** An approved action whose result has not been reported yet. */
 interface Action {
   id: string;
-  /** Renews the token of `failureReport`. */
+  /** Renews the token of `lastReport`. */
   prepare: () => Promise<unknown>;
   /** Undefined if the action has ended, or if another thread cannot send its report. */
-  failureReport: (signal: string) => PlainRequest | undefined;
+  lastReport: (result: ResultReport) => PlainRequest | undefined;
 }
 
 const waits = new Set<Wait>();
@@ -42,7 +45,7 @@ export function withdrawnAtExit<T>(wait: Wait, run: () => Promise<T>): Promise<T
   return watch(waits, wait, run);
 }
 
-/** Reports a failure if a signal ends the process before `run` has run the action and reported its result. */
+/** Reports a result if the process ends before `run` has run the action and reported its own. */
 export function reportedAtExit<T>(action: Action, run: () => Promise<T>): Promise<T> {
   return watch(actions, action, run);
 }
@@ -59,6 +62,11 @@ export function abandonedAtExit(abandon: () => Promise<void>): () => Promise<voi
 /** The signal because of which the process is about to exit. */
 export function exitSignal(): string | undefined {
   return isEnding ? received : undefined;
+}
+
+/** The code with which the process will exit. Browsers have none. */
+export function processExitCode(): number {
+  return typeof process === "object" ? Number(process.exitCode ?? 0) : 0;
 }
 
 /** No start and no action may begin while the process exits. */
@@ -78,7 +86,10 @@ async function watch<W, T>(open: Set<W>, work: W, run: () => Promise<T>): Promis
 function enter<W>(open: Set<W>, work: W): () => Promise<void> {
   // Browsers have no signals.
   if (typeof process !== "object" || typeof process.prependListener !== "function") return () => Promise.resolve();
-  if (isIdle()) for (const name in numbers) listen(name as Signal);
+  if (isIdle()) {
+    for (const name in numbers) listen(name as Signal);
+    process.on("exit", reportStopped);
+  }
   open.add(work);
   return async () => {
     // Node.js handles a signal after the network events of the same turn. Without the listeners, the signal would be lost.
@@ -103,6 +114,7 @@ function listen(name: Signal): void {
 function forget(): void {
   for (const name in numbers) process.off(name, end);
   process.off("exit", reportStopped);
+  received = undefined;
 }
 
 function end(name: Signal): void {
@@ -134,7 +146,6 @@ function end(name: Signal): void {
 
 /** The actions continue, and report their own results, unless the application's handler exits first. */
 function leaveToApplication(name: Signal): void {
-  process.off("exit", reportStopped).on("exit", reportStopped);
   if (waits.size > 0) return;
   // Libraries such as signal-exit end the process only if they find no other listener.
   process.off(name, end);
@@ -145,17 +156,19 @@ function leaveToApplication(name: Signal): void {
 
 /** Waits until each action has either reported its own result, or can be stopped. */
 async function untilStoppable(name: Signal): Promise<void> {
-  const canStop = (action: Action) => action.failureReport(name) && canStopAllWork();
+  const canStop = (action: Action) => action.lastReport(stoppedResult(name)) && canStopAllWork();
   while (![...actions].every(canStop)) await pause(pollMs);
 }
 
 /** The caller must end the process without returning to the event loop, because the actions would continue there. */
-function reportStopped(): void {
+function reportStopped(exitCode = 0): void {
+  const resultOf = (action: Action) => (received ? stoppedResult(received) : exitResult(exitCode, isInside(action.id)));
   const stopped = canStopAllWork() ? [...actions] : [];
-  const reports = new Map(stopped.map((action) => [action, action.failureReport(received!)]));
+  const reports = new Map(stopped.map((action) => [action, action.lastReport(resultOf(action))]));
   const requests = [...reports.values()].filter((request) => request !== undefined);
   const isSent = requests.length > 0 && sendBlocking(requests, longestExitMs);
   for (const action of actions) {
-    if (!isSent || !reports.get(action)) log(`${received} ended the process before approval ${action.id} had a result.`);
+    const ending = received ? `${received} ended the process` : "The process exited";
+    if (!isSent || !reports.get(action)) log(`${ending} before approval ${action.id} had a result.`);
   }
 }

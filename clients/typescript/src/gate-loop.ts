@@ -6,14 +6,14 @@ import type { DecisionWaits } from "./decision-waits.js";
 import { enclose, parentRefusal } from "./enclosing.js";
 import { ApprovalsError, ProxyError } from "./errors.js";
 import type { Exchange } from "./exchange.js";
-import { abandonedAtExit, exitSignal, refuseIfExiting, reportedAtExit } from "./exit.js";
+import { abandonedAtExit, exitSignal, processExitCode, refuseIfExiting, reportedAtExit } from "./exit.js";
 import { hasGroup } from "./groups.js";
 import { offer } from "./handover.js";
 import { log } from "./log.js";
 import { Notices, saysToWait } from "./notices.js";
 import { pathOf } from "./paths.js";
 import type { Question } from "./question.js";
-import { isGenerator, notRunResult, resultCall, stoppedResult, thrownResult } from "./results.js";
+import { isGenerator, notRunResult, resultCall, returnedResult, thrownResult } from "./results.js";
 import { Start } from "./start.js";
 import { Backoff, pause } from "./timing.js";
 import { formatTime } from "./wait-lines.js";
@@ -170,18 +170,22 @@ export class GateLoop {
   private act<R>(approval: Approval, action: () => R): Promise<Awaited<R>> {
     const { id, attempts: attempt } = approval;
     let isRunning = true;
-    const failureReport = (signal: string) => {
-      return isRunning ? this.exchange.forOtherThread(resultCall(id, stoppedResult(signal), { attempt })) : undefined;
+    const lastReport = (result: ResultReport) => {
+      return isRunning ? this.exchange.forOtherThread(resultCall(id, result, { attempt })) : undefined;
     };
     const report = (result: ResultReport) => {
       isRunning = false;
       const call = resultCall(id, result, { attempt });
       return this.persist(id, () => this.exchange.repeat(call), hasGroup(approval) ? patienceInGroupMs : 0);
     };
-    return reportedAtExit({ id, prepare: () => this.exchange.token(), failureReport }, async (): Promise<Awaited<R>> => {
+    return reportedAtExit({ id, prepare: () => this.exchange.token(), lastReport }, async (): Promise<Awaited<R>> => {
       try {
+        const earlierCode = processExitCode();
         const result = await enclose(approval, action);
-        if (!isGenerator(result)) await report({ outcome: "succeeded" });
+        const code = processExitCode();
+        const returned = returnedResult(approval, code !== 0 && code !== earlierCode ? code : result);
+        if (returned.message) log(`${returned.message} The deployment is reported as failed.`);
+        if (!isGenerator(result)) await report(returned);
         else if (hasGroup(approval)) log(`The function returned a generator. When it ends, call reportResult for ${id}.`);
         return result;
       } catch (error) {

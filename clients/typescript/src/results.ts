@@ -1,5 +1,5 @@
 // The results that a gate reports.
-import type { ResultReport } from "./contracts.js";
+import type { Approval, ResultReport } from "./contracts.js";
 import { ApprovalsError, NotApproved } from "./errors.js";
 import { type Call, newKey } from "./exchange.js";
 import { pathOf } from "./paths.js";
@@ -11,6 +11,18 @@ const longestMessage = 1_000;
 
 export function resultCall(id: string, result: ResultReport, owner: Pick<Call, "run" | "attempt">): Call {
   return { method: "POST", path: pathOf(id, "/result"), body: JSON.stringify(result), key: newKey(), ...owner };
+}
+
+/** A deployment has failed if its function returns false or an exit code other than 0, because it would otherwise count as live. */
+export function returnedResult(approval: Approval, value: unknown): ResultReport {
+  const failure = approval.deployment ? describeFailedValue(value) : undefined;
+  return failure ? { outcome: "failed", message: `The function returned ${failure}.` } : { outcome: "succeeded" };
+}
+
+/** @param isOwn Whether the function itself has ended the process. */
+export function exitResult(code: number, isOwn: boolean): ResultReport {
+  if (isOwn && code === 0) return { outcome: "succeeded" };
+  return { outcome: "failed", message: `The process exited with code ${code} before the function had returned.` };
 }
 
 export function thrownResult(error: unknown): ResultReport {
@@ -33,6 +45,15 @@ export function isGeneratorFunction(value: unknown): boolean {
 /** A generator does its work after the function has returned. */
 export function isGenerator(value: unknown): boolean {
   return /^\[object (Async)?Generator\]$/.test(Object.prototype.toString.call(value));
+}
+
+function describeFailedValue(value: unknown): string | undefined {
+  if (value === false) return "false";
+  // The result of spawnSync has no status if a signal ended the process, or if it could not start.
+  const isProcess = typeof value === "object" && value !== null && "pid" in value && "status" in value;
+  if (isProcess && value.status === null) return "a process without an exit code";
+  const code = isProcess ? value.status : value;
+  return Number.isInteger(code) && code !== 0 ? `exit code ${code as number}` : undefined;
 }
 
 function describeStop(error: unknown, signal: string | undefined): string {

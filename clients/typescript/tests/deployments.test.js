@@ -1,6 +1,6 @@
 // A gate with `service` deploys it to the environment of its policy.
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -56,6 +56,45 @@ test("A commit reaches production only after staging", async (t) => {
   const receipt = await Receipt.verify(await gate.client.receipt(id), await gate.client.keySet());
   assert.deepEqual(receipt.content.deployment, deployment);
 });
+
+test("A function that returns a failure has failed", async (t) => {
+  const { staging, production } = await prepare(t);
+  const setsCode = () => void (process.exitCode = 3);
+  t.after(() => (process.exitCode = undefined));
+  for (const action of [() => 3, () => false, () => spawnSync("false"), () => spawnSync("./missing"), setsCode]) {
+    await deploy(staging, action);
+    await assert.rejects(deploy(production), { message: /failed in staging/ });
+  }
+});
+
+test("A function that returns another value succeeds", async (t) => {
+  const { staging, production } = await prepare(t);
+  for (const value of [0, true, "3", { status: 200 }, spawnSync("true")]) {
+    commit();
+    await deploy(staging, () => value);
+    assert.equal(await deploy(production, () => "deployed"), "deployed");
+  }
+});
+
+for (const [name, action, outcome] of [
+  ["The function exits with 0", "process.exit(0)", "succeeded"],
+  ["The function exits with 1", "process.exit(1)", "failed"],
+  ["Other code exits with 0", "new Promise(() => started.resolve())", "failed"],
+]) {
+  test(`${name}, and the result frees the group`, async (t) => {
+    const { staging } = await prepare(t);
+    const program = `
+      import { gate } from ${JSON.stringify(import.meta.resolve("approvals-client"))};
+      const started = Promise.withResolvers();
+      started.promise.then(() => process.exit(0));
+      await gate.approved("Deploy", { policy: "${staging}", service: "shop" }, () => ${action})();`;
+
+    const { stderr } = spawnSync(process.execPath, ["--input-type=module", "-e", program], { encoding: "utf8" });
+
+    const { items } = await operate("GET", `deployments?environment=${staging}`);
+    assert.equal(items[0].latest.outcome, outcome, stderr);
+  });
+}
 
 test("A commit is compared with the live one", async (t) => {
   const { head, staging } = await prepare(t);

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Approvals.Client.Contracts;
 
 namespace Approvals.Client.Gating;
@@ -7,7 +8,7 @@ internal static class ApprovedAction
 {
     /// <summary>Makes the approval known to the gates and child processes within the function.</summary>
     public static async Task<ResultReport> RunAsync(
-        Approval started, Func<Approval, CancellationToken, Task> action, CancellationToken cancellationToken)
+        Approval started, Func<Approval, CancellationToken, Task<object?>> action, CancellationToken cancellationToken)
     {
         EnclosingApprovals.Enter(started.Id);
         var holdsGroup = started.HasGroup;
@@ -15,8 +16,7 @@ internal static class ApprovedAction
             ParentRuns.Add(started.Id);
         try
         {
-            await action(started, cancellationToken).ConfigureAwait(false);
-            return new ResultReport(ResultOutcome.Succeeded);
+            return ResultOfReturn(started, await action(started, cancellationToken).ConfigureAwait(false));
         }
         finally
         {
@@ -42,5 +42,19 @@ internal static class ApprovedAction
             await action(approval, cancellationToken).ConfigureAwait(false);
             return true;
         };
+    }
+
+    /// <summary>A deployment has failed if its function returns false or an exit code other than 0.</summary>
+    private static ResultReport ResultOfReturn(Approval started, object? value)
+    {
+        var failure = value switch
+        {
+            false => "false",
+            int code and not 0 => string.Create(CultureInfo.InvariantCulture, $"exit code {code}"),
+            _ => null,
+        };
+        if (started.Deployment is null || failure is null)
+            return new ResultReport(ResultOutcome.Succeeded);
+        return new ResultReport(ResultOutcome.Failed, Message: $"The action returned {failure}.");
     }
 }

@@ -23,7 +23,7 @@ internal sealed class LibraryCall(HttpGateServer server, GateOptions options) : 
     /// <summary>The request that the lines in the log are about; empty before it exists.</summary>
     public Guid Id { get; set; }
 
-    public Func<Approval, CancellationToken, Task>? Action { get; init; }
+    public Func<Approval, CancellationToken, Task<object?>>? Action { get; init; }
 
     private ApprovalsClientOptions Settings => server.Pacing;
 

@@ -53,10 +53,11 @@ internal sealed class LibraryGates(HttpGateServer http)
         await (hasOwnToken ? PassAsync(call, id: null, cancellationToken) : PassUntilSignalAsync(call)).ConfigureAwait(false);
         return value;
 
-        async Task ActAsync(Approval started, CancellationToken stop)
+        async Task<object?> ActAsync(Approval started, CancellationToken stop)
         {
             keys.Add(started.Id, runKey);
             value = await action(started, stop).ConfigureAwait(false);
+            return value;
         }
     }
 

@@ -1,6 +1,7 @@
 """Reports how an approved action ended."""
 
 import inspect
+import subprocess
 import time
 from typing import TYPE_CHECKING, Callable, Dict, Optional
 
@@ -38,14 +39,28 @@ def is_generator_function(function: object) -> bool:
 def report_return(
     client: "ApprovalsClient", approval: Approval, result: object
 ) -> None:
-    """Reports success, unless the function's work has yet to be done."""
-    if not _is_unfinished(result):
+    """Reports the result, unless the function's work has yet to be done."""
+    if approval.deployment and (value := _describe_failed_value(result)):
+        message = f"The function returned {value}."
+        _log.warn(f"{message} The deployment is reported as failed.")
+        report(client, approval, message)
+    elif not _is_unfinished(result):
         report(client, approval, None)
     elif has_group(approval):
         _log.warn(
             "The function returned unfinished work. When that ends, call "
             f"report_result for approval {approval.id}."
         )
+
+
+def _describe_failed_value(result: object) -> Optional[str]:
+    """None unless the value is False or an exit code other than 0."""
+    if isinstance(result, bool):
+        return None if result else "false"
+    code = result
+    if isinstance(result, (subprocess.CompletedProcess, subprocess.Popen)):
+        code = result.returncode
+    return f"exit code {code}" if isinstance(code, int) and code else None
 
 
 def _is_unfinished(result: object) -> bool:
