@@ -17,6 +17,7 @@ internal sealed class ShellJobHandler(
     : IJobHandler, IFileJobHandler
 {
     private const string NoopType = "noop";
+    private const string ConfigVariable = "APPROVALS_JOB_CONFIG";
 
     /// <summary>A shorter type, such as "app", is a part of "approval" but not a misspelling.</summary>
     private const int ShortestMisspelling = 6;
@@ -33,7 +34,16 @@ internal sealed class ShellJobHandler(
     public IEnumerable<string> Validate(Job job)
     {
         if (!IsEmpty(job))
+        {
+            if (UnreadSettingsOf(job) is [_, ..] unread)
+            {
+                yield return $"nothing reads {string.Join(", ", unread)} in 'config', because neither the command nor its script names "
+                    + $"{ConfigVariable}. Write such settings into 'run', as in 'DRY_RUN=1 ./deploy.sh'.";
+            }
+
             yield break;
+        }
+
         var missing = $"no command is defined for the type '{job.Type}'.";
         var remedy = $"Set 'run' in the job's 'config', or pass --command {job.Type}=COMMAND.";
         var forEmptyJob = $"For an empty job, use the type '{NoopType}'.";
@@ -141,6 +151,11 @@ internal sealed class ShellJobHandler(
         // Approvers read the exemptions, so a resumed run cannot add one.
         foreach (var path in choices.Unpinned)
             pins.Digests[$"the option --no-pin {path}"] = "";
+        var variables = JobVariables.DigestsOf(jobs.Remaining.Concat(jobs.Finished).Select(CommandOf).OfType<string>());
+        foreach (var (name, digest) in variables)
+            pins.Digests[$"the variable {name}"] = digest;
+        if (variables.Count > 0)
+            lines.Add($"These variables are pinned, but not shown: {CheckoutReport.List([.. variables.Keys], variables.Count)}.");
         return (pins, lines);
     }
 
@@ -154,6 +169,15 @@ internal sealed class ShellJobHandler(
 
     private static bool ResemblesApproval(string type) =>
         type.Length >= ShortestMisspelling && Nearest.Of(type, [WorkflowCommand.ApprovalType]) is not null;
+
+    /// <summary>Approvers see the settings beside <c>run</c>, and would assume that one such as <c>env</c> has an effect.</summary>
+    private List<string> UnreadSettingsOf(Job job)
+    {
+        if (job.Config.ValueKind != JsonValueKind.Object || !job.Config.TryGetProperty("run", out _))
+            return [];
+        var others = job.Config.EnumerateObject().Where(setting => setting.Name != "run").Select(setting => $"'{setting.Name}'").ToList();
+        return others.Count == 0 || Describe(job)!.Contains(ConfigVariable, StringComparison.Ordinal) ? [] : others;
+    }
 
     private string HeadOf(Job job) => CommandJobHandler.WithConfig(CommandOf(job)!.TrimEnd('\n'), job.Config, except: "run");
 

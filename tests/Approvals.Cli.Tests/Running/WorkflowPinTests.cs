@@ -327,6 +327,38 @@ public sealed class WorkflowPinTests(RealService service) : IClassFixture<RealSe
         (run.Exit, run.Error.Contains("running: deployed", StringComparison.Ordinal)).ShouldBe((exit, exit == 0), run.Error);
     }
 
+    [Theory]
+    [InlineData("echo deployed", 2)]
+    [InlineData("sh reads.sh", 0)]
+    public async Task Setting_beside_a_command_must_have_a_reader(string command, int exit)
+    {
+        scripts.Folder.Write("reads.sh", "echo \"$APPROVALS_JOB_CONFIG\"");
+        Write($"id: deploy, type: sh, config: {{run: {command}, env: {{DRY_RUN: '1'}}}}");
+
+        var run = await scripts.RunAsync(Command);
+
+        (run.Exit, run.Error.Contains("nothing reads 'env'", StringComparison.Ordinal)).ShouldBe((exit, exit != 0), run.Error);
+    }
+
+    [Fact]
+    public async Task Resumed_run_asks_again_for_another_value_of_a_variable_unless_it_is_a_credential()
+    {
+        Write($"id: gate, {Gate}", Job("deploy", "gate", "echo $VERSION ${API_TOKEN}; false"));
+        using var failing = scripts.Start($"VERSION=build-41 API_TOKEN=first-1234 {Command}");
+        var first = await Approver.IdInAsync(failing);
+        var description = (string)(await scripts.Ann.GetAsync(first))["description"]!;
+        description.ShouldContain("These variables are pinned, but not shown");
+        description.ShouldNotContain("build-41");
+        await scripts.Ann.ApproveAsync(first);
+        await failing.EndAsync();
+
+        (await scripts.RunAsync($"VERSION=build-41 API_TOKEN=second-1234 {Command}")).Error.ShouldContain("deploy: started");
+        using var changed = scripts.Start($"VERSION=build-42 {Command}");
+
+        (await WarningsOfNextAsync(changed, first)).ShouldContain("the variable VERSION");
+        changed.Error.ShouldNotContain("deploy: started");
+    }
+
     /// <summary>No approval depends on <c>notify</c>, and the approval depends on <c>build</c> only indirectly.</summary>
     private void WriteBuildAndShip() => Write(
         Job("notify", "", "true"), Job("build", "", "cp deploy.sh out/built"), Job("test", "build", "echo"),
