@@ -99,8 +99,10 @@ public sealed class RequestNoticeReader(IRelatedRequests requests, IDisplayNames
 
     private async Task<IReadOnlyList<RequestNotice>> FindOtherEnvironmentsAsync(Approval approval, CancellationToken token)
     {
-        if (approval is not Approval.Pending { Request.Deployment: { Commit: { } commit } deployment })
+        if (approval is not Approval.Pending { Request.Deployment: { } deployment })
             return [];
+        if (deployment.Commit is not { } commit)
+            return [EnvironmentNotices.WithoutCommit];
         return EnvironmentNotices.Of(deployment, await groups.FindCommitRunsAsync(deployment.Service, commit, token));
     }
 }

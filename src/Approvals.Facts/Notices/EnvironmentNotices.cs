@@ -7,6 +7,13 @@ namespace Approvals.Facts.Notices;
 /// <summary>Says how the commit of a deployment has fared in the service's other environments.</summary>
 public static class EnvironmentNotices
 {
+    /// <summary>Without a commit, nothing shows that a request goes back, so the lack of that warning must not reassure anyone.</summary>
+    public static RequestNotice WithoutCommit { get; } = new("This request names no commit")
+    {
+        Detail = ", so its changes are unknown, and it may be older than what is live.",
+        IsWarning = false,
+    };
+
     public static IReadOnlyList<RequestNotice> Of(Deployment deployment, CommitRuns runs)
     {
         var others = runs.Environments.Where(environment => environment != deployment.Environment).ToList();

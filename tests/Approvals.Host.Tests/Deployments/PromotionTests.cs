@@ -155,6 +155,9 @@ public abstract class PromotionTests(DeploymentServers servers)
         beforeVote.String("note").ShouldContain("This commit succeeded in staging on ");
         beforeVote.Json.GetProperty("notices").GetRawText().ShouldNotContain("succeeded");
 
+        var withoutCommit = (await shop.SendAsync(Production, new { service = shop.Service })).Expect(201).String("id");
+        (await NoticesAsync(Ann, withoutCommit)).ShouldContain("This request names no commit, so its changes are unknown");
+
         async Task<string> NoticesAsync(User reader, string id) =>
             (await servers.Two.GetAsync(reader, $"/api/approvals/{id}/content")).Expect(200).Text;
     }
