@@ -51,7 +51,7 @@ public sealed class AdmissionService(
         if (from is not null)
             admission = admission.With(history.PromotionOf(from, request.Deployment, request.HasLocalEdits));
         if (isRollback && await CheckRollbackAsync(admission.Request!, history, cancellationToken).ConfigureAwait(false) is { } objection)
-            return admission.WithError("rollback", objection);
+            return admission.RefusedFor(objection);
         return admission;
     }
 

@@ -45,7 +45,8 @@ internal static class RequestCommand
                 if (isWaiting)
                     throw new UsageException("--dry-run cannot be combined with --wait or --wait-for.");
                 var api = session.Api(parsed);
-                var preview = await session.Facts.PreviewAsync(request, body => api.PreviewAsync(body, claims, cancellationToken));
+                var preview = await session.Facts.DryRunAsync(
+                    request, api.Repeater, body => api.PreviewAsync(body, claims, cancellationToken), cancellationToken);
                 session.Print(parsed, ApprovalView.Preview(preview));
                 session.Terminal.TellNotes();
                 return ExitCodes.Ok;

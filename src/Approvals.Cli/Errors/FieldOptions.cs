@@ -16,7 +16,7 @@ internal static partial class FieldOptions
         ("requireMinApprovers", "--min"), ("timeoutMs", "--timeout"), ("timeoutAction", "--on-timeout"), ("validForMs", "--valid-for"),
         ("notBefore", "--not-before"), ("priority", "--priority"), ("workflowId", "--workflow"), ("jobId", "--job"), ("tags", "--tag"),
         ("notifyUsers", "--notify"), ("notifyChannels", "--channel"), ("sampleClaims", "--sample-claims"), ("source.paths", "--path"),
-        ("service", "--service"), ("rollback", "--rollback"),
+        ("service", "--service"),
 
         // Votes and other changes to a request
         ("comment", "--comment"), ("reason", "--reason"), ("inputs", "--input"), ("revision", "--revision"), ("allowance.uses", "--allow"),

@@ -125,9 +125,11 @@ internal sealed class RunCommand(Session session)
             facts = facts! with { Commit = null, Ref = null };
         var api = parsed.GetValue(dryRun) ? session.Api(parsed) : session.PatientApi(parsed);
         request = await new CiRequest(api, session.Facts, session.Terminal).AddFactsAsync(request, facts, cancellationToken);
+        session.Facts.SendsSubjects = !parsed.GetValue(hidesCode);
         if (parsed.GetValue(dryRun))
         {
-            var preview = await session.Facts.PreviewAsync(request, body => api.PreviewAsync(body, claims, cancellationToken));
+            var preview = await session.Facts.DryRunAsync(
+                request, api.Repeater, body => api.PreviewAsync(body, claims, cancellationToken), cancellationToken);
             session.Print(parsed, ApprovalView.Preview(preview));
             pinned.AddNotes();
             session.Terminal.TellNotes();
@@ -135,7 +137,6 @@ internal sealed class RunCommand(Session session)
         }
 
         await SignInExpiry.CheckAsync(session, api, request, parsed.GetValue(limit), cancellationToken);
-        session.Facts.SendsSubjects = !parsed.GetValue(hidesCode);
         var asking = new RunRequest(session, api, additions, parsed.GetValue(key))
         {
             Body = request,

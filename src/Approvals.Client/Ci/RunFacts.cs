@@ -61,9 +61,17 @@ internal sealed class RunFacts(Func<string, string?> environment)
         Checkout.ReadScope();
     }
 
-    /// <summary>Sends a request with the starters, who can change the result of a preview. A rollback cannot change it.</summary>
+    /// <summary>Sends a request with only the starters, for a preview of who would be asked and for how long.</summary>
     public Task<T> PreviewAsync<T>(CreateApproval request, Func<CreateApproval, Task<T>> preview) =>
         Starters.SendAsync(request with { Rollback = null }, preview);
+
+    /// <summary>Sends a request with all the facts of its creation, because its commit can decide it too.</summary>
+    public async Task<T> DryRunAsync<T>(
+        CreateApproval request, Repeater server, Func<CreateApproval, Task<T>> preview, CancellationToken cancellationToken)
+    {
+        var source = SendsSourceOf(request) ? await ReadSourceAsync(request, server, cancellationToken).ConfigureAwait(false) : null;
+        return await Starters.SendAsync(request, body => SendWithLinkAsync(body, source, preview)).ConfigureAwait(false);
+    }
 
     /// <summary>Creates a request with the facts, or resumes the request that an earlier run created with its own facts.</summary>
     /// <exception cref="InvalidScopeException">Git cannot find the revision or a path.</exception>
@@ -142,7 +150,7 @@ internal sealed class RunFacts(Func<string, string?> environment)
     }
 
     /// <summary>A link, source or rollback that the server refuses never fails a request. The request is sent again without it.</summary>
-    private async Task<Approval> SendWithLinkAsync(CreateApproval body, Source? source, Func<CreateApproval, Task<Approval>> send)
+    private async Task<T> SendWithLinkAsync<T>(CreateApproval body, Source? source, Func<CreateApproval, Task<T>> send)
     {
         var link = body.Link is null ? Link : null;
         source = acceptsSource ? source : null;

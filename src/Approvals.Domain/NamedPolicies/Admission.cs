@@ -63,9 +63,9 @@ public sealed record Admission
     /// <summary>Adds the result of <c>promoteFrom</c>, which depends on the runs of the admitted request's commit.</summary>
     public Admission With(Promotion promotion) => this with { Request = Request! with { Promotion = promotion } };
 
-    /// <summary>Replaces the admitted request with an error that depends on earlier runs.</summary>
-    public Admission WithError(string field, string message) =>
-        this with { Request = null, Errors = new Dictionary<string, string[]>(StringComparer.Ordinal) { [field] = [message] } };
+    /// <summary>Refuses the admitted request for a reason that depends on earlier runs.</summary>
+    /// <remarks>It names no field, because a client sends its request again without an optional field that the server refuses.</remarks>
+    public Admission RefusedFor(string reason) => this with { Request = null, Refusal = new Refusal(RefusalCode.InvalidRequest, reason) };
 
     /// <summary>The named policy under which the request would be made; null if there is none.</summary>
     public static NamedPolicy? PolicyFor(CreateApprovalRequest draft, Caller caller, PolicySet policies) =>

@@ -55,6 +55,19 @@ public sealed class RunServiceTests(RealService service) : IClassFixture<RealSer
     }
 
     [Fact]
+    public async Task Dry_run_judges_the_commit_and_a_refused_rollback_does_not_run_without_its_mark()
+    {
+        (await SucceedAsync($"{Production} --dry-run -- true")).ShouldContain("has never run in staging");
+        await SucceedAsync($"{Staging} -- true");
+        (await SucceedAsync($"{Production} --dry-run -- true")).ShouldMatch("Would be +approved");
+
+        var rollback = await scripts.RunAsync($"cd shop; {Staging} --rollback -- echo deployed");
+
+        (rollback.Exit, rollback.Output).ShouldBe((ExitCodes.Usage, ""), rollback.Error);
+        rollback.Error.ShouldContain("is already live");
+    }
+
+    [Fact]
     public async Task Nested_runs_neither_wait_for_their_parent_nor_need_a_promotion()
     {
         const string Part = "approvals request --policy production --title Migrate --idempotency-key part --wait -o json";

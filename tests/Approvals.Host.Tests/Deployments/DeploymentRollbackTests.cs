@@ -5,7 +5,7 @@ using static Approvals.Host.Tests.Deployments.DeploymentServers;
 namespace Approvals.Host.Tests.Deployments;
 
 /// <summary>The slips of a person who rolls back in a hurry, and what a rollback says about the commits that it removes.</summary>
-public abstract class RollbackTests(DeploymentServers servers)
+public abstract class DeploymentRollbackTests(DeploymentServers servers)
 {
     private readonly ServiceDeployments shop = new(servers);
 
@@ -93,14 +93,15 @@ public abstract class RollbackTests(DeploymentServers servers)
     private async Task<string?> RefusalAsync(User key, int commit, string? instance = null)
     {
         var refused = (await shop.SendAsync(key, shop.BodyOf(commit, instance, rollback: true))).Expect(400);
-        return refused.Json.GetProperty("errors").GetProperty("rollback")[0].GetString();
+        return refused.String("detail");
     }
 
     private async Task<string> WarningsAsync(string id) =>
         (await servers.Two.GetAsync(Ann, $"/api/approvals/{id}/vote-warning")).Expect(200).Json.GetProperty("notices").GetRawText();
 
     public sealed class OnPostgres(DeploymentServers.OnPostgres servers)
-        : RollbackTests(servers), IClassFixture<DeploymentServers.OnPostgres>;
+        : DeploymentRollbackTests(servers), IClassFixture<DeploymentServers.OnPostgres>;
 
-    public sealed class OnSqlite(DeploymentServers.OnSqlite servers) : RollbackTests(servers), IClassFixture<DeploymentServers.OnSqlite>;
+    public sealed class OnSqlite(DeploymentServers.OnSqlite servers)
+        : DeploymentRollbackTests(servers), IClassFixture<DeploymentServers.OnSqlite>;
 }
