@@ -84,6 +84,11 @@ public sealed record Refusal(RefusalCode Code, string Detail, IReadOnlyDictionar
         $"This build goes back from commit {CheckoutReport.Short(commit)} of request {newer}, and no person approved it. "
         + "To deploy an older commit on purpose, ask again with --rollback (\"rollback\": true).");
 
+    internal static Refusal BuildBeforeRestore { get; } = new(
+        RefusalCode.Superseded,
+        "A restore may have lost the record of a newer deployment than this commit, and no person approved it. "
+        + "Deploy a new commit, or ask again with --rollback (\"rollback\": true).");
+
     /// <summary>For a run that asks again after a newer run has asked.</summary>
     public static Refusal SupersededRun(Guid newer) => new(
         RefusalCode.Superseded,

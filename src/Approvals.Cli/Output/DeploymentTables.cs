@@ -68,6 +68,8 @@ internal static class DeploymentTables
     {
         List<string> words = [live.Outcome == "succeeded" ? "live" : $"live ({live.Outcome.Replace('-', ' ')})"];
         words.AddRange(MarksOf(live));
+        if (live.RestoredAt is not null)
+            words.Add("last known before a restore");
         if (group.DiffersFrom is not null)
             words.Add($"differs from {group.DiffersFrom}");
         if (group.Frozen)

@@ -15,7 +15,7 @@ public sealed record EnvironmentCell(string Environment, IReadOnlyList<GroupSumm
     /// <summary>True if several instances have the same live commit with the same outcome, and nothing else is happening in them.</summary>
     public bool InstancesAgree => Groups.Count > 1
         && Groups.All(group => group is { Live.Commit: not null, Waiting.Count: 0 } && group.LaterRun() is null)
-        && !Groups.Any(group => group.Live!.UncommittedCount > 0)
+        && !Groups.Any(group => group.Live!.UncommittedCount > 0 || group.Live.RestoredAt is not null)
         && Groups.DistinctBy(group => (group.Live!.Commit, group.Live.Outcome, group.Live.Rollback, group.Live.Cause)).Count() == 1;
 
     /// <summary>If <see cref="InstancesAgree"/>, one summary for all of them. It has the latest start, and everyone who approved.</summary>

@@ -10,7 +10,7 @@ public sealed record RunSummary
 {
     public required Guid ApprovalId { get; init; }
 
-    /// <summary>Null if the request named no commit, or if a restore has lost it.</summary>
+    /// <summary>Null if the request named no commit.</summary>
     public required string? Commit { get; init; }
 
     /// <summary>The subject of that commit; null after an erasure.</summary>
@@ -34,6 +34,9 @@ public sealed record RunSummary
 
     public required string? Link { get; init; }
 
+    /// <summary>The time of an incomplete restore after the run, which may have lost later runs; null if there was none.</summary>
+    public required DateTimeOffset? RestoredAt { get; init; }
+
     public static RunSummary Of(GroupRun run)
     {
         var approval = run.Approval;
@@ -51,6 +54,7 @@ public sealed record RunSummary
             ApprovedBy = approval?.Decision.By ?? [],
             Cause = approval?.Decision.Cause,
             Link = Masked(request?.Link),
+            RestoredAt = approval?.RestoredAt,
         };
     }
 

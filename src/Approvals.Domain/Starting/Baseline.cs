@@ -29,7 +29,7 @@ public sealed record Baseline(BaselineRun? Live, IReadOnlyList<BaselineRun> Othe
             .Take(MaxOthers);
         return new Baseline(runs.Live is { } live ? RunOf(live) : null, [.. others]);
 
-        BaselineRun RunOf(GroupRun run) => BaselineRun.Of(approval, run.Place.Id, run.State, run.At, run.Approval);
+        BaselineRun RunOf(GroupRun run) => BaselineRun.Of(approval, run);
     }
 
     /// <returns>Null if the other request does not concern this one.</returns>
@@ -40,7 +40,7 @@ public sealed record Baseline(BaselineRun? Live, IReadOnlyList<BaselineRun> Othe
         var isEarlier = GroupStart.Of(approval, run: "").IsNewerThan(GroupStart.Of(other, run: ""));
         var isOfInterest = isEarlier ? !IsAboutToBeCancelled(other, approval) : approval.Request.IsRollback;
         var state = isEarlier ? RunState.Waiting : RunState.Following;
-        return isOfInterest ? BaselineRun.Of(approval, other.Id, state, other.CreatedAt, other) : null;
+        return isOfInterest ? BaselineRun.Of(approval, state, other.CreatedAt, other) : null;
     }
 
     /// <summary>The cancellation follows the creation of the newer request within a second.</summary>

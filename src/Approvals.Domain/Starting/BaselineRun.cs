@@ -1,11 +1,12 @@
 using System.Text.Json.Serialization;
+using Approvals.Domain.Requests;
 using Approvals.Domain.Sources;
 
 namespace Approvals.Domain.Starting;
 
 /// <summary>What the readers of a request may know about another request of its group. It has none of that request's texts.</summary>
 /// <param name="At">The time of the result, or else of the start, or else of the creation.</param>
-/// <param name="Commit">Null if the other request named no commit, or was erased or lost.</param>
+/// <param name="Commit">Null if the commit of the other request is unknown.</param>
 public sealed record BaselineRun(Guid Id, RunState State, DateTimeOffset At, string? Commit)
 {
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -26,15 +27,29 @@ public sealed record BaselineRun(Guid Id, RunState State, DateTimeOffset At, str
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasNoResult { get; init; }
 
-    /// <param name="other">Null if the other request is lost.</param>
-    internal static BaselineRun Of(Approval approval, Guid id, RunState state, DateTimeOffset at, Approval? other)
+    /// <summary>Any commit from before this time may be behind a run that a restore has lost; null if that is ruled out.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateTimeOffset? LostUntil { get; init; }
+
+    internal static BaselineRun Of(Approval approval, GroupRun run)
     {
-        var run = new BaselineRun(id, state, at, other?.Request.Commit);
-        if (other is null)
-            return run;
+        if (run.Approval is { } other)
+            return Of(approval, run.State, run.At, other) with { LostUntil = run.LostUntil };
+
+        var comparison = run.Commit is null ? null : approval.Request.Source?.ComparisonWith(run.Commit);
+        return new BaselineRun(run.Place.Id, run.State, run.At, run.Commit)
+        {
+            IsAhead = comparison?.Relation == CommitRelation.Behind,
+            HasNoResult = run.State == RunState.Live,
+            LostUntil = comparison is null ? run.LostUntil : null,
+        };
+    }
+
+    internal static BaselineRun Of(Approval approval, RunState state, DateTimeOffset at, Approval other)
+    {
         var ownRef = approval.Request.Source?.Ref;
         var otherRef = other.Request.Source?.Ref;
-        return run with
+        return new BaselineRun(other.Id, state, at, other.Request.Commit)
         {
             CommittedAt = SourceOrder.CommitTimeOf(other),
             IsRollback = other.Request.IsRollback,

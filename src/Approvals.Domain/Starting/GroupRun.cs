@@ -7,8 +7,11 @@ namespace Approvals.Domain.Starting;
 /// <param name="Approval">Null if a restore has lost the request.</param>
 public sealed record GroupRun(GroupStart Place, RunState State, DateTimeOffset At, Approval.Decided? Approval)
 {
-    /// <summary>Null if the request named no commit, or if it was lost.</summary>
-    public string? Commit => Approval?.Request.Commit;
+    /// <summary>Null if the request named no commit, or if it was lost and is no deployment.</summary>
+    public string? Commit => Approval?.Request.Commit ?? Place.Commit;
+
+    /// <summary>A restore has lost this run, or may have lost later ones, that were requested until this time; otherwise null.</summary>
+    public DateTimeOffset? LostUntil => Approval is null ? Place.CreatedAt : Approval.RestoredAt;
 
     /// <summary>When the rollback that removed this run's commit was requested; null if none has started.</summary>
     /// <remarks>Only the runs in <see cref="CommitRuns"/> have it.</remarks>

@@ -38,6 +38,6 @@ public sealed record GroupRuns(GroupRun? Live, IReadOnlyList<GroupRun> Later, IR
         .Take(Source.MaxComparisons)
         .ToList();
 
-    private static bool IsOldBuild(Approval approval, GroupRuns runs) =>
-        RequestChange.NeedsToBeNewest(approval) && RequestChange.Of(approval, Baseline.Of(approval, runs)).NewerBuild is not null;
+    private static bool IsOldBuild(Approval approval, GroupRuns runs) => RequestChange.NeedsToBeNewest(approval)
+        && RequestChange.Of(approval, Baseline.Of(approval, runs)) is { NewerBuild: not null } or { IsStoppedByRestore: true };
 }

@@ -8,6 +8,10 @@ namespace Approvals.Domain.Starting;
 /// <param name="OrderTimeMs">See <see cref="Requests.ApprovalRequest.OrderTimeMs"/>.</param>
 public sealed record GroupStart(Guid Id, DateTimeOffset CreatedAt, string Run, long? OrderTimeMs = null)
 {
+    /// <summary>The commit of a deployment. A restore carries the group over, so this outlasts a request that the backup lacks.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Commit { get; init; }
+
     /// <summary>The request's place in the order. Requests with the same place are ordered by their creation.</summary>
     [JsonIgnore]
     public DateTimeOffset OrderTime => OrderTimeMs is { } time ? DateTimeOffset.FromUnixTimeMilliseconds(time) : CreatedAt;

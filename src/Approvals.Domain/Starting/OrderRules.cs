@@ -35,7 +35,7 @@ public static class OrderRules
         if (!GroupKey.MayApplyTo(approval))
             return;
         var group = facts.Group ?? throw new InvalidOperationException("This command cannot be decided without the request's group.");
-        group = group.WithStart(GroupStart.Of(approval, run));
+        group = group.WithStart(GroupStart.Of(approval, run) with { Commit = approval.Request.Deployment?.Commit });
         if (holds)
             group = group.WithHold(new RunInProgress(approval.Id, run, context.Now, HadResult: approval.Result is not null));
         context.ChangeGroup(group);

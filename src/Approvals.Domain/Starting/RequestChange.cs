@@ -50,6 +50,15 @@ public sealed class RequestChange
     /// <summary>The newer build that keeps this one from starting, because an old build never replaces a newer one automatically.</summary>
     public BaselineRun? NewerBuild => NeedsToBeNewest(approval) ? GoesBackFrom.FirstOrDefault(run => !run.IsOnOtherRef) : null;
 
+    /// <summary>True if Git cannot rule out that the request goes back, because a restore may have lost a newer run.</summary>
+    /// <remarks>A commit that was made afterward is no ancestor of a lost run's commit.</remarks>
+    public bool MayPrecedeLostRun => !approval.Request.IsRollback
+        && Baseline is not null
+        && SourceOrder.CommitTimeOf(approval) <= Baseline.Others.Append(Baseline.Live).Max(run => run?.LostUntil);
+
+    /// <summary>True if only a person's approval could start the request, because it <see cref="MayPrecedeLostRun"/>.</summary>
+    public bool IsStoppedByRestore => NeedsToBeNewest(approval) && MayPrecedeLostRun;
+
     /// <summary>Uses the baseline that the request's start has recorded, or else the one that was read with its group.</summary>
     public static RequestChange Of(Approval approval) => Of(approval, (approval as Approval.Decided)?.Baseline ?? approval.Group?.Baseline);
 

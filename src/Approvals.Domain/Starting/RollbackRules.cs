@@ -28,7 +28,9 @@ public static class RollbackRules
     /// <returns>Why the rollback is refused; null if it is not.</returns>
     public static string? ObjectionTo(ApprovalRequest request, GroupRuns runs, CommitRuns history)
     {
-        if (request.Deployment is not { Commit: { } commit } deployment)
+        // After a restore, only a rollback can deploy an older commit automatically.
+        var isLiveUnknown = runs.Later.Append(runs.Live).Any(run => run?.LostUntil is not null);
+        if (isLiveUnknown || request.Deployment is not { Commit: { } commit } deployment)
             return null;
         var name = $"Commit {CheckoutReport.Short(commit)}";
         if (RepeatsLiveRun(commit, runs))

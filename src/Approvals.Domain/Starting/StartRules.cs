@@ -173,10 +173,13 @@ public static class StartRules
             return new StartVerdict.Stop(status, Refusal.Revoked(revocation));
         if (superseded is not null)
             return new StartVerdict.Stop(EffectiveStatus.Revoked, superseded);
-        if (RequestChange.Of(decided).NewerBuild is { } build)
+        var change = RequestChange.Of(decided);
+        if (change.NewerBuild is { } build)
             return new StartVerdict.Stop(EffectiveStatus.Revoked, Refusal.OldBuild(build.Id, build.Commit!));
         if (status != EffectiveStatus.Approved)
             return new StartVerdict.Stop(status, Refusal.Expired(decided));
+        if (change.IsStoppedByRestore)
+            return new StartVerdict.Stop(EffectiveStatus.Revoked, Refusal.BuildBeforeRestore);
         if (freezes.StartHoldOf(decided, now) is { } hold)
             return new StartVerdict.Wait(Refusal.Frozen(hold));
         return Go;

@@ -20,8 +20,8 @@ public sealed class ShippedChanges(Approval approval)
 
     public ChangeMark? Mark => change.Mark;
 
-    /// <summary>True if a newer build keeps the request from starting.</summary>
-    public bool IsOldBuild => change.NewerBuild is not null;
+    /// <summary>True if a newer build, which a restore may have lost, keeps the request from starting.</summary>
+    public bool IsOldBuild => change.NewerBuild is not null || change.IsStoppedByRestore;
 
     /// <summary>The sentence that compares the request with the live run; null if the request is compared with nothing.</summary>
     public RequestNotice? Summary => ChangeSentence.Of(approval, change);
@@ -47,9 +47,10 @@ public sealed class ShippedChanges(Approval approval)
         }
     }
 
-    /// <summary>Empty unless the request has a <see cref="Mark"/>.</summary>
-    public IReadOnlyList<RequestNotice> Warnings =>
-        change.NewerBuild is { } newer ? [AboutOldBuild(newer)] : [.. new[] { AboutLiveRun(), AboutOthers() }.OfType<RequestNotice>()];
+    /// <summary>Empty unless the request has a <see cref="Mark"/>, or a restore keeps that from being known.</summary>
+    public IReadOnlyList<RequestNotice> Warnings => change.NewerBuild is { } newer
+        ? [AboutOldBuild(newer)]
+        : [.. new[] { AboutLiveRun(), AboutOthers(), AboutLostRuns() }.OfType<RequestNotice>()];
 
     /// <summary>The other runs and requests of the group. A note is a warning if the request lacks their commits.</summary>
     public IReadOnlyList<RequestNotice> Notes => OtherRunNotes.Of(change);
@@ -94,6 +95,10 @@ public sealed class ShippedChanges(Approval approval)
             return null;
         return GoesBackFrom(other, other.State == RunState.Waiting ? ", which was requested earlier" : ", which may be partly deployed");
     }
+
+    private RequestNotice? AboutLostRuns() => change.MayPrecedeLostRun
+        ? new RequestNotice("A restore may have lost the record of a newer deployment") { Detail = ", which this request would undo." }
+        : null;
 
     /// <summary>A decided request that never ran was not deployed over any commit.</summary>
     private string ClauseOf(BaselineRun live) => approval switch

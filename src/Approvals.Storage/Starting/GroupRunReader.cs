@@ -187,20 +187,21 @@ internal sealed class GroupRunReader(DbConnection connection, SqlDialect dialect
         var rows = await connection.QueryAsync(
             $"""
             SELECT r.id, r.request, r.state, r.remarks, {CollectedDecisions.TimeSql}, {CollectedDecisions.RunSql},
-              {OutdatedRequests.Condition}
+              {OutdatedRequests.Condition}, {RestoreSql.AfterApproval}
             FROM approval_requests r WHERE r.id {dialect.In("@ids")}
             """,
-            new { ids }, row => new Row(ReadState(row) as Approval.Decided, row.TextOrNull(5), row.GetBoolean(6)), cancellationToken);
+            new { ids }, row => new Row(ReadState(row) as Approval.Decided, row.TextOrNull(5), row.GetBoolean(6), row.TimeOrNull(7)),
+            cancellationToken);
         List<Approval> outdated = [.. rows.Where(row => row.IsOutdated).Select(row => row.State).OfType<Approval>()];
         var derived = await OutdatedRequests.DeriveAsync(connection, dialect, outdated, cancellationToken);
 
         List<Approval.Decided> started = [];
-        foreach (var (stored, run, _) in rows)
+        foreach (var (stored, run, _, restoredAt) in rows)
         {
             if (stored is null)
                 continue;
             var current = derived.GetValueOrDefault(stored.Id) as Approval.Decided ?? stored;
-            started.Add(current with { CollectedAt = stored.CollectedAt, CollectedBy = run });
+            started.Add(current with { CollectedAt = stored.CollectedAt, CollectedBy = run, RestoredAt = restoredAt });
         }
 
         return started;
@@ -215,5 +216,5 @@ internal sealed class GroupRunReader(DbConnection connection, SqlDialect dialect
     private sealed record Start(Guid Id, DateTimeOffset OrderAt, DateTimeOffset CreatedAt, StartGroup Group);
 
     /// <param name="State">Null if this version cannot read the request, or if a restore has undone its decision.</param>
-    private sealed record Row(Approval.Decided? State, string? Run, bool IsOutdated);
+    private sealed record Row(Approval.Decided? State, string? Run, bool IsOutdated, DateTimeOffset? RestoredAt);
 }

@@ -32,7 +32,7 @@ public abstract class OverviewTests(DeploymentServers servers)
         var run = $$"""
             {"approvalId":"{{id}}","commit":"{{Sources.IdOf(1)}}","subject":"Change 1","ref":"main","startedAt":{{startedAt}},
             "outcome":"succeeded","rollback":false,"approvedBy":["user:ann@company.com"],"cause":"votes","link":null,
-            "uncommittedCount":null}
+            "uncommittedCount":null,"restoredAt":null}
             """;
         var expected = $$"""
             {"service":"{{shop.Service}}","environment":"production","instance":null,"live":{{run}},"latest":{{run}},"waiting":[],

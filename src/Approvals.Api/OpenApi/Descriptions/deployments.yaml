@@ -29,6 +29,7 @@ RunSummary:
     outcome: One of `succeeded`, `failed`, `running` and `no-result`. The last one means that the run promised no result, or was released.
     rollback: True if the request said that it is a rollback.
     approvedBy: The principals who decided the request. Empty for an automatic approval.
+    restoredAt: The time of an incomplete restore after the run, which may have lost later runs. Null if there was none.
     cause: Why the request was approved. Null if a restore has lost the request.
     link: The request's link, such as its CI run. Null if it has none, or after an erasure.
 
