@@ -59,10 +59,10 @@ internal static class ApprovalCheck
     private static string DescribeExpiration(Approval expired) =>
         string.Create(CultureInfo.InvariantCulture, $"The approval expired at {expired.ValidUntil?.UtcDateTime:u}.");
 
-    /// <summary>Without a revocation, a successor or an erasure, only a change of the environment leads to this status.</summary>
+    /// <summary>The server also calls an approval revoked if it has lost its place in the order, as after a restore.</summary>
     public static string DescribeRevocation(Approval revoked) => revoked.Revoked is { } revocation
         ? $"The approval was revoked by {revocation.By}{Ending(revocation.Reason)}"
-        : "The policy's environment changed after this request was created, so it can no longer start. Create a new request.";
+        : "The approval can no longer start. The request's page says why.";
 
     private static string Ending(string? reason) => string.IsNullOrEmpty(reason) ? "." : $": {reason}";
 

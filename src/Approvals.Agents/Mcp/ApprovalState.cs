@@ -97,7 +97,7 @@ public sealed record ApprovalState
                 "pending" when comments.Count > 0 => "Still pending. Do not proceed yet. Tell the user about any new comments, "
                     + $"and then call wait_for_approval with this id and commentsSeen {comments.Count}.",
                 "pending" => "Still pending: call wait_for_approval with this id until the status is no longer pending. Do not proceed yet.",
-                "revoked" when approval.Revoked is null => "The policy's environment has changed: do not proceed, and tell the user.",
+                "revoked" when approval.Revoked is null => "The approval can no longer start: do not proceed, and tell the user.",
                 "revoked" => $"The approval was revoked by {approval.Revoked?.By}: do not proceed, and tell the user. "
                     + $"Reason: {approval.Revoked?.Reason ?? "none given."}",
                 "expired" => "Approved, but the approval has expired: call request_approval again.",

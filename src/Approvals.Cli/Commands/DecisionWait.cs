@@ -69,7 +69,8 @@ internal sealed class DecisionWait(Session session, ApprovalsClient client, Func
     private static string ExplainLapse(GateState end, Approval approval) => approval switch
     {
         { IsErased: true } => "The approval was erased.",
-        { IsOldBuild: true } when end.Failure is ApprovalsException { Code: ErrorCodes.Superseded } refusal => refusal.Message,
+        { IsOldBuild: true } or { SupersededBy: null } when end.Failure is ApprovalsException { Code: ErrorCodes.Superseded } refusal =>
+            refusal.Message,
         { IsSuperseded: true } => ApprovalCheck.DescribeSuccessor(approval),
         { EffectiveStatus: EffectiveStatus.Revoked, Revoked: null } => ApprovalCheck.DescribeRevocation(approval),
         { EffectiveStatus: EffectiveStatus.Revoked } => "The approval was revoked.",
