@@ -96,9 +96,16 @@ public sealed class ShippedChanges(Approval approval)
         return GoesBackFrom(other, other.State == RunState.Waiting ? ", which was requested earlier" : ", which may be partly deployed");
     }
 
-    private RequestNotice? AboutLostRuns() => change.MayPrecedeLostRun
-        ? new RequestNotice("A restore may have lost the record of a newer deployment") { Detail = ", which this request would undo." }
-        : null;
+    private RequestNotice? AboutLostRuns()
+    {
+        if (!change.MayPrecedeLostRun)
+            return null;
+        var consequence = change.IsStoppedByRestore ? " It can't start, because no person approved it." : "";
+        return new RequestNotice("A restore may have lost the record of a newer deployment")
+        {
+            Detail = $", which this request would undo.{consequence}",
+        };
+    }
 
     /// <summary>A decided request that never ran was not deployed over any commit.</summary>
     private string ClauseOf(BaselineRun live) => approval switch
