@@ -61,6 +61,9 @@ public sealed record CommitRuns(IReadOnlyList<string> Environments, IReadOnlyLis
     internal bool HasSucceededAs(Deployment deployment) =>
         Runs.Any(run => IsUnedited(run) && DeploymentOf(run) == deployment && OutcomeOf(run) == CommitOutcome.Succeeded);
 
+    internal bool WasRolledBackAs(Deployment deployment) =>
+        Runs.Any(run => DeploymentOf(run) == deployment && run.RolledBackAt is not null);
+
     private static bool IsUnedited(GroupRun run) => !run.Approval!.Request.HasLocalEdits;
 
     private static Deployment DeploymentOf(GroupRun run) => run.Approval!.Request.Deployment!;

@@ -8,8 +8,6 @@ namespace Approvals.Domain.Starting;
 /// <summary>A deployment that is marked as a rollback must go back. Anything else is a slip, which is likely during an incident.</summary>
 public static class RollbackRules
 {
-    private const string Otherwise = "or leave out --rollback.";
-
     /// <summary>A rollback in a group without runs would not wait for the bad build, which runs in another instance.</summary>
     /// <param name="started">The groups of the service in this environment that have had a run.</param>
     /// <returns>Why the rollback is refused; null if it is not.</returns>
@@ -19,7 +17,7 @@ public static class RollbackRules
         if (others.Count == 0)
             return null;
         return $"Nothing has run as {deployment.Describe()}, only as {string.Join(", ", others)}. "
-            + $"Use the same --concurrency as the deployment that you roll back, {Otherwise}";
+            + "Use the same --concurrency as the deployment that you roll back.";
     }
 
     /// <param name="request">A deployment that is marked as a rollback.</param>
@@ -33,16 +31,28 @@ public static class RollbackRules
         if (isLiveUnknown || request.Deployment is not { Commit: { } commit } deployment)
             return null;
         var name = $"Commit {CheckoutReport.Short(commit)}";
+        var remedy = RemedyFor(LastGoodCommitOf(runs), commit);
         if (RepeatsLiveRun(commit, runs))
-            return $"{name} is already live as {deployment.Describe()}. {RemedyFor(runs.Live!.Approval!.Baseline?.Live?.Commit, commit)}";
+            return $"{name} is already live as {deployment.Describe()}. {remedy} If your versions are not commits, leave out --rollback.";
 
         // People see the commits that a rollback adds, and can approve it in an emergency.
         if (AutomaticDecision.Of(request)?.Outcome != Outcome.Approved)
             return null;
-        if (history.HasSucceededAs(deployment) || IsBehindAny(request, runs))
+        if (history.WasRolledBackAs(deployment))
+            return $"{name} has itself been rolled back as {deployment.Describe()}. {remedy}";
+        if (history.HasSucceededAs(deployment) || (AcceptsUntriedCommit(runs) && IsBehindAny(request, runs)))
             return null;
-        return $"{name} has never succeeded as {deployment.Describe()}, and is not known to precede what runs there. "
-            + RemedyFor(LastGoodCommitOf(runs), commit);
+        return $"{name} has never succeeded as {deployment.Describe()}, so a person must approve a rollback to it. {remedy}";
+    }
+
+    /// <summary>Where people approve, an ancestor can contain what they rejected, so it is only the last resort.</summary>
+    private static bool AcceptsUntriedCommit(GroupRuns runs)
+    {
+        if (runs.Live?.Approval is not { } live)
+            return true;
+        if (live.Request.IsRollback)
+            return false;
+        return live.Decision.Cause is not (Cause.Votes or Cause.Override) || LastGoodCommitOf(runs) is null;
     }
 
     /// <summary>A rollback can be repeated, and the live commit can replace a later run that has failed or is running.</summary>
@@ -55,12 +65,16 @@ public static class RollbackRules
         .Concat(runs.Waiting)
         .Any(other => other is not null && SourceOrder.IsBehind(request, other.Request));
 
-    private static string? LastGoodCommitOf(GroupRuns runs) =>
-        runs.Later.Count > 0 ? runs.Live?.Commit : runs.Live?.Approval?.Baseline?.Live?.Commit;
+    /// <summary>The commit that preceded a live rollback is the bad one.</summary>
+    private static string? LastGoodCommitOf(GroupRuns runs)
+    {
+        var live = runs.Live?.Approval;
+        return runs.Later.Count > 0 || live?.Request.IsRollback == true ? runs.Live?.Commit : live?.Baseline?.Live?.Commit;
+    }
 
     private static string RemedyFor(string? earlier, string commit)
     {
         var example = earlier is null || earlier == commit ? "" : $", such as {CheckoutReport.Short(earlier)}";
-        return $"Check out an earlier commit{example}, name it with --revision, {Otherwise}";
+        return $"Check out a commit that has worked{example}, or name it with --revision.";
     }
 }

@@ -19,8 +19,8 @@ public abstract class DeploymentRollbackTests(DeploymentServers servers)
         }
 
         (await RefusalAsync(Staging, 3)).ShouldBe(
-            $"Commit c3c3c3c has never succeeded as {shop.Service} in staging, and is not known to precede what runs there. "
-            + "Check out an earlier commit, such as c1c1c1c, name it with --revision, or leave out --rollback.");
+            $"Commit c3c3c3c has never succeeded as {shop.Service} in staging, so a person must approve a rollback to it. "
+            + "Check out a commit that has worked, such as c1c1c1c, or name it with --revision.");
         var body = new { service = shop.Service, source = Sources.Compared(3, 2), rollback = true };
         var id = (await shop.SendAsync(Production, body)).Expect(201).String("id");
         (await WarningsAsync(id)).ShouldContain("It also adds 1 commit.");
@@ -35,8 +35,33 @@ public abstract class DeploymentRollbackTests(DeploymentServers servers)
         (await shop.ReportAsync(Staging, id, "succeeded")).Expect(200);
         await shop.DeployAsync(Staging, 3);
 
-        await shop.DeployAsync(Staging, 2, rollback: true);
         await shop.DeployAsync(Staging, 9, rollback: true);
+        await shop.DeployAsync(Staging, 11);
+        await shop.DeployAsync(Staging, 10, rollback: true);
+    }
+
+    [Fact]
+    public async Task Second_automatic_rollback_neither_deploys_nor_suggests_the_bad_commit()
+    {
+        await shop.DeployAsync(Staging, 1);
+        await shop.DeployAsync(Staging, 2);
+        await shop.DeployAsync(Staging, 1, rollback: true);
+
+        (await RefusalAsync(Staging, 2)).ShouldNotBeNull().ShouldContain("has itself been rolled back");
+        (await RefusalAsync(Staging, 3)).ShouldNotBeNull().ShouldContain("such as c1c1c1c");
+    }
+
+    [Fact]
+    public async Task Where_people_approve_an_automatic_rollback_needs_a_commit_that_has_succeeded()
+    {
+        await shop.DeployAsync(Staging, 1);
+        var body = new { service = shop.Service, context = new { build = 2 }, source = Sources.At(3) };
+        var id = await shop.ApproveAsync((await shop.SendAsync(Staging, body)).Expect(201));
+        (await shop.StartAsync(Staging, id)).Expect(200);
+        (await shop.ReportAsync(Staging, id, "succeeded")).Expect(200);
+
+        (await RefusalAsync(Staging, 2)).ShouldNotBeNull().ShouldContain("has never succeeded");
+        await shop.DeployAsync(Staging, 1, rollback: true);
     }
 
     [Fact]
@@ -47,7 +72,8 @@ public abstract class DeploymentRollbackTests(DeploymentServers servers)
 
         (await RefusalAsync(Emergency, 2)).ShouldBe(
             $"Commit c2c2c2c is already live as {shop.Service} in production. "
-            + "Check out an earlier commit, such as c1c1c1c, name it with --revision, or leave out --rollback.");
+            + "Check out a commit that has worked, such as c1c1c1c, or name it with --revision. "
+            + "If your versions are not commits, leave out --rollback.");
 
         await shop.DeployAsync(Production, 3, "failed");
         await shop.DeployAsync(Emergency, 2, rollback: true);
@@ -64,7 +90,7 @@ public abstract class DeploymentRollbackTests(DeploymentServers servers)
 
         (await RefusalAsync(Emergency, 1, instance)).ShouldBe(
             $"Nothing has run as {shop.Service} in production{suffix}, only as {shop.Service} in production (eu). "
-            + "Use the same --concurrency as the deployment that you roll back, or leave out --rollback.");
+            + "Use the same --concurrency as the deployment that you roll back.");
         await shop.AskAsync(Emergency, 1, "eu", rollback: true);
     }
 
