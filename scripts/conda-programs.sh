@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Installs Airflow, NumPy, Vault, Temporal, Helm, Terraform, OpenTofu, nginx, sqlite3 and a Kubernetes API server from conda-forge
-# for the system tests. The tests look for them in the same cache folder.
+# Installs Airflow, NumPy, PowerShell, Vault, Temporal, Helm, Terraform, OpenTofu, nginx, sqlite3 and a Kubernetes API server
+# from conda-forge for the system tests. The tests look for them in the same cache folder.
 #   scripts/conda-programs.sh gate   installs only actionlint, which the gate tier needs too
 set -euo pipefail
 cache="${XDG_CACHE_HOME:-$HOME/.cache}/approvals"
@@ -21,6 +21,7 @@ provide airflow apache-airflow=3.1.8 python=3.12 "sqlalchemy<2.1"
 provide python python=3.12 numpy=2.3 pandas=2.3 matplotlib-base=3.10
 # Ubuntu 22.04 has 3.37.
 provide sqlite3 sqlite=3.37.1
+provide pwsh powershell=7.6.6
 provide vault vault=2.0.1
 provide temporal temporalio-cli=1.7.0
 provide helm kubernetes-helm=4.2.0

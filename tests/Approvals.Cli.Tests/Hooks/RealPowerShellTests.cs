@@ -11,7 +11,7 @@ public sealed class RealPowerShellTests(RealService service) : IClassFixture<Rea
 {
     private const string PowerShell = """
         cache=${XDG_CACHE_HOME:-$HOME/.cache}; HOME=$SCRATCH; export POWERSHELL_TELEMETRY_OPTOUT=1 POWERSHELL_UPDATECHECK=Off
-        pwsh() { PATH=$FOUND "$cache/approvals/pwsh/pwsh" -NoProfile -NonInteractive -ExecutionPolicy Bypass "$@" <<<"$CALL"; }
+        pwsh() { PATH=$FOUND "$cache/approvals/pwsh/bin/pwsh" -NoProfile -NonInteractive -ExecutionPolicy Bypass "$@" <<<"$CALL"; }
         """;
 
     private static readonly string Ann = Tokens.Create("ann", ["approver"], []);
