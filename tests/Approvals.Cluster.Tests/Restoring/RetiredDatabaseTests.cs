@@ -84,7 +84,7 @@ public sealed class RetiredDatabaseTests
 
     private static async Task ShouldRefuseAsync(Installation site, string assembly)
     {
-        (await Should.ThrowAsync<InvalidOperationException>(() => site.StartAsync(assembly))).Message.ShouldContain("ended with 1:");
+        (await Should.ThrowAsync<InvalidOperationException>(() => site.StartAsync(assembly))).Message.ShouldContain("exited with 1:");
         await Eventually.Async(() => site.Node.Output.Contains("--successor used", StringComparison.Ordinal));
         site.Node.Output.ShouldMatch(BothCommands);
     }
