@@ -63,7 +63,7 @@ public sealed class RunServiceTests(RealService service) : IClassFixture<RealSer
 
         var rollback = await scripts.RunAsync($"cd shop; {Staging} --rollback -- echo deployed");
 
-        (rollback.Exit, rollback.Output).ShouldBe((ExitCodes.Usage, ""), rollback.Error);
+        (rollback.Exit, rollback.Output).ShouldBe((ExitCodes.Error, ""), rollback.Error);
         rollback.Error.ShouldContain("is already live");
     }
 
