@@ -68,6 +68,11 @@ export class ConnectionSetupError extends ApprovalsError {
 
 /** The connection failed, or the response did not arrive. */
 export class NoResponseError extends ApprovalsError {
+  static {
+    // Temporal's retry policies identify an error by the name of its class, and this class is not public.
+    Object.defineProperty(this, "name", { value: "ApprovalsError" });
+  }
+
   /** The cause, without the outcome of the single call. */
   readonly outage: string;
 
