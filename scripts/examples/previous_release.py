@@ -42,6 +42,7 @@ _FULL_CLONE = "clone the full history"
 _ENVIRONMENT = "give its policy an `environment`"
 
 EXEMPTIONS = [
+    Exemption("README.md", 12, "If you run the server from a checkout"),
     Exemption(
         "docs/operate/upgrade.md", 200,
         "`db migrate --to` returns only to 0.7.0",
