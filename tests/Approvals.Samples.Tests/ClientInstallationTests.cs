@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Approvals.Samples.Tests.Support;
 
 namespace Approvals.Samples.Tests;
@@ -42,7 +43,10 @@ public sealed class ClientInstallationTests(LiveService service)
             var id = (await run.AskedAsync())[0];
             await service.ApproveAsync("Deploy build 4711");
             (await run.ExitAsync()).ShouldBe(0, run.Output);
-            run.Output.ShouldBe($"Waiting for {service.Url}/approvals/{id}\nDeploying\n");
+            var link = Regex.Escape($"{service.Url}/approvals/{id}");
+            const string Excluded = "No known person is excluded from voting. Starters that matched nobody when the request was created";
+            run.Output.ShouldMatch(
+                $@"\AWaiting for group:ops until [-0-9]+ [:0-9]+Z: {link}\n{Excluded}: bob@example\.com\.\nDeploying\n\z");
         }
         finally
         {

@@ -12,6 +12,7 @@ BUILD = """
 tools/nswag openapi2csclient /input:api.json /output:NSwagClient.cs \
     /namespace:NSwagClient /JsonLibrary:SystemTextJson
 KIOTA_OFFLINE_ENABLED=true KIOTA_CLI_TELEMETRY_OPTOUT=1 \
+    DOTNET_ROLL_FORWARD=Major \
     tools/kiota generate -l CSharp -d api.json -o Kiota -n KiotaClient
 dotnet build --no-restore --disable-build-servers -o out
 node_modules/.bin/openapi-typescript api.json -o schema.d.ts
