@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Approvals.Client.Secrets;
-using Approvals.Client.Workflows;
 
 namespace Approvals.Cli.Running;
 
@@ -10,20 +9,22 @@ internal static partial class JobVariables
     private const string OwnPrefix = "APPROVALS_";
 
     /// <summary>Leaves out credentials, which change by nature, and the variables that the runner sets.</summary>
-    /// <returns>The digest of each variable that is set, by name.</returns>
-    public static SortedDictionary<string, string> DigestsOf(IEnumerable<string> commands)
+    /// <returns>The value of each variable that is set, by name.</returns>
+    public static SortedDictionary<string, string> NamedIn(IEnumerable<string> commands)
     {
-        var digests = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        var values = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var name in commands.SelectMany(command => Reference().Matches(command)).Select(found => found.Groups["name"].Value))
         {
             if (name.StartsWith(OwnPrefix, StringComparison.Ordinal) || Environment.GetEnvironmentVariable(name) is not { } value)
                 continue;
             if (!CapturedSecrets.IsSecret(name, value))
-                digests[name] = CoveredCommands.HashOf(value);
+                values[name] = value;
         }
 
-        return digests;
+        return values;
     }
+
+    public static string PinKeyOf(string name) => $"the variable {name}";
 
     [GeneratedRegex(@"\$\{?(?<name>[A-Za-z_][A-Za-z0-9_]*)|%(?<name>[A-Za-z_][A-Za-z0-9_]*)%", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Reference();

@@ -76,7 +76,11 @@ internal sealed class ShellJobHandler(
             return null;
         var lines = checkouts.Concat(pins.ListFiles(choices.Pinned)).Concat(ListUnpinned(pins.Files))
             .Append("The files are checked before the first job and after any wait. Each job's scripts are checked before that job.");
-        return new JobPins(HiddenCharacters.MarkLine(string.Join(' ', lines)), pins.Digests);
+        var keyed = VariablesOf(jobs).ToDictionary(
+            variable => JobVariables.PinKeyOf(variable.Key),
+            variable => Values.Secrets.Marker(variable.Key, variable.Value),
+            StringComparer.Ordinal);
+        return new JobPins(HiddenCharacters.MarkLine(string.Join(' ', lines)), pins.Digests) { KeyedDigests = keyed };
     }
 
     public IEnumerable<string> FindChanges(
@@ -151,13 +155,16 @@ internal sealed class ShellJobHandler(
         // Approvers read the exemptions, so a resumed run cannot add one.
         foreach (var path in choices.Unpinned)
             pins.Digests[$"the option --no-pin {path}"] = "";
-        var variables = JobVariables.DigestsOf(jobs.Remaining.Concat(jobs.Finished).Select(CommandOf).OfType<string>());
-        foreach (var (name, digest) in variables)
-            pins.Digests[$"the variable {name}"] = digest;
+        var variables = VariablesOf(jobs);
+        foreach (var (name, value) in variables)
+            pins.Digests[JobVariables.PinKeyOf(name)] = CoveredCommands.HashOf(value);
         if (variables.Count > 0)
             lines.Add($"These variables are pinned, but not shown: {CheckoutReport.List([.. variables.Keys], variables.Count)}.");
         return (pins, lines);
     }
+
+    private SortedDictionary<string, string> VariablesOf(CoveredJobs jobs) =>
+        JobVariables.NamedIn(jobs.Remaining.Concat(jobs.Finished).Select(CommandOf).OfType<string>());
 
     private List<UsedFile> FilesOf(IEnumerable<Job> jobs) =>
         [.. jobs.Select(CommandOf).OfType<string>().Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).SelectMany(JobFiles.Of)];

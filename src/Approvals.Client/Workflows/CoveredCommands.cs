@@ -50,8 +50,8 @@ internal sealed record CoveredCommands
         hasFiles = pins.Values.Any(files => files.Digests.Count > 0);
         var lines = pins.Values.Select(files => files.Coverage).OfType<string>().ToList();
         Coverage = lines.Count == 0 ? null : string.Join(' ', lines);
-        Hash = HashOf(jobs, pins);
-        sentHash = HashOf(sent, pins);
+        Hash = HashOf(jobs, pins, files => files.Digests);
+        sentHash = HashOf(sent, pins, files => files.SentDigests);
     }
 
     /// <summary>Says what is pinned; null if the handlers have nothing to say.</summary>
@@ -100,12 +100,13 @@ internal sealed record CoveredCommands
         return string.Join("\n\n", parts.OfType<string>());
     }
 
-    private static string HashOf(List<JobCommand> jobs, Dictionary<string, JobPins> pins)
+    private static string HashOf(
+        List<JobCommand> jobs, Dictionary<string, JobPins> pins, Func<JobPins, IEnumerable<KeyValuePair<string, string>>> digestsOf)
     {
         // Without files, this is the hash of version 0.5.0, whose approvals for handlers in code therefore stay valid.
         var commands = jobs.OrderBy(job => job.JobId, StringComparer.Ordinal).Select(job => $"({job.JobId}, {job.Command}, )");
         var digests = pins.OrderBy(files => files.Key, StringComparer.Ordinal).SelectMany(files =>
-            files.Value.Digests.Select(pin => $"{pin.Key}\0{pin.Value}").Order(StringComparer.Ordinal).Prepend(files.Key));
+            digestsOf(files.Value).Select(pin => $"{pin.Key}\0{pin.Value}").Order(StringComparer.Ordinal).Prepend(files.Key));
         return HashOf(string.Join('\0', commands.Concat(digests)));
     }
 

@@ -359,6 +359,28 @@ public sealed class WorkflowPinTests(RealService service) : IClassFixture<RealSe
         changed.Error.ShouldNotContain("deploy: started");
     }
 
+    [Theory]
+    [InlineData("echo deployed", 1)]
+    [InlineData("echo $PIN", 2)]
+    public async Task Fingerprint_of_a_variable_cannot_be_computed_without_the_token(string command, int fingerprints)
+    {
+        Write($"id: gate, {Gate}", Job("deploy", "gate", $"sh deploy.sh; {command}"));
+        scripts.Folder.Write("deploy.sh", "true");
+        var descriptions = new List<string>();
+        foreach (var requester in new[] { "first", "second" })
+        {
+            var token = Tokens.Create($"{requester}-{fingerprints}", ["requester"], []);
+            using var run = scripts.Start($"PIN=4711 APPROVALS_TOKEN={token} approvals workflow run w.yaml --run-id 7");
+            var id = await Approver.IdInAsync(run);
+            descriptions.Add((string)(await scripts.Ann.GetAsync(id))["description"]!);
+            await scripts.Ann.ApproveAsync(id);
+            await run.EndAsync();
+        }
+
+        descriptions.ShouldAllBe(description => description.Contains("Fingerprint of the pinned files", StringComparison.Ordinal));
+        descriptions.Distinct().Count().ShouldBe(fingerprints);
+    }
+
     /// <summary>No approval depends on <c>notify</c>, and the approval depends on <c>build</c> only indirectly.</summary>
     private void WriteBuildAndShip() => Write(
         Job("notify", "", "true"), Job("build", "", "cp deploy.sh out/built"), Job("test", "build", "echo"),
