@@ -32,7 +32,7 @@ public sealed class CommandJobHandler(string program, params string[] arguments)
         return tree.StopAsync(lastWarning: null);
     };
 
-    /// <summary>Runs after the program has failed. It waits for the cancellation if the same signal has ended the program.</summary>
+    /// <summary>Runs after the program has ended. It waits for the cancellation if the same signal has reached the program.</summary>
     internal Func<CancellationToken, Task> Settle { get; init; } = _ => Task.CompletedTask;
 
     /// <summary>Returns the command line, and the settings that the program gets.</summary>
@@ -106,9 +106,8 @@ public sealed class CommandJobHandler(string program, params string[] arguments)
         try
         {
             await exited.Task.WaitAsync(cancellationToken).ConfigureAwait(false);
-            // A success must reach the journal, or a resumed run would repeat the job.
-            if (process.ExitCode != 0)
-                await Settle(cancellationToken).ConfigureAwait(false);
+            // An interrupted script can exit with 0 too.
+            await Settle(cancellationToken).ConfigureAwait(false);
         }
         catch (OperationCanceledException)
         {

@@ -106,6 +106,16 @@ public sealed class RunnerCancellationTests : IClassFixture<RealService>, IDispo
     }
 
     [Fact]
+    public async Task Job_that_exits_with_0_at_a_signal_to_its_group_has_failed()
+    {
+        const string Command = "trap 'exit 0' TERM; echo ready > tool.log; kill -TERM 0";
+        var (shell, id) = await StartAsync("workflow", Command);
+        using var step = shell;
+
+        await ShouldHaveFailedAsync(step, id);
+    }
+
+    [Fact]
     public async Task Make_stops_after_a_signal_to_its_group()
     {
         var (shell, id) = await StartAsync("run", "make");
