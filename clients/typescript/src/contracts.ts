@@ -144,6 +144,8 @@ export interface Source {
   ref?: string | null | undefined;
   /** The commit and up to 29 first-parent ancestors, newest first. An item of a list has only the first commit. */
   commits: readonly SourceCommit[];
+  /** How many files a person has changed since the commit. With any, the request does not pass `promoteFrom`. */
+  uncommittedCount?: number | null | undefined;
   /** The files or folders that ship, from the repository's root. */
   paths?: readonly string[] | null | undefined;
   /** Omitted in an item of a list, and if the client could not compare. */

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Approvals.Cli.Login;
 using Approvals.Cli.Output;
+using Approvals.Cli.Pins.Files;
 using Approvals.Client.Ci;
 using Approvals.Client.Contracts;
 using Approvals.Client.Gating;
@@ -31,6 +32,7 @@ internal static class RequestCommand
         {
             var request = await options.ReadAsync(parsed, session.Terminal, additions: null, cancellationToken);
             request = source.Apply(parsed, session, request);
+            SourceOptions.ReportEdits(session, [request], new FileChoices([], [], ShowsCode: false));
             var isWaiting = parsed.GetValue(wait) || parsed.GetValue(limit) is not null;
             var isWithdrawn = parsed.GetValue(cancelsOnExit);
             if (isWithdrawn && !isWaiting)

@@ -1,4 +1,6 @@
 using System.CommandLine;
+using Approvals.Cli.Pins;
+using Approvals.Cli.Pins.Files;
 using Approvals.Client.Ci;
 using Approvals.Client.Contracts;
 
@@ -44,6 +46,15 @@ internal sealed class SourceOptions
     {
         Apply(parsed, session, [request], "--service or --concurrency");
         return IsRollback(parsed) ? request with { Rollback = true } : request;
+    }
+
+    /// <summary>Reports a person's edits to tracked files, for a command whose context does not describe the checkout.</summary>
+    /// <remarks>In CI, only the pipeline's own steps change files. With a revision, the checkout is not what ships.</remarks>
+    public static void ReportEdits(Session session, IEnumerable<CreateApproval> requests, FileChoices choices)
+    {
+        var shipsCheckout = session.Facts.Scope.Revision is null && requests.Any(request => request.NamesGroup);
+        if (shipsCheckout && !CiFacts.IsInCi(session.Environment))
+            session.Facts.UncommittedCount = new TrackedContent(choices, session.Git).CountEdits();
     }
 
     /// <summary>Passes the paths and the revision to the session's facts.</summary>

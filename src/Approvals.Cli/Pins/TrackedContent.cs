@@ -23,6 +23,9 @@ internal sealed class TrackedContent(FileChoices choices, Git git)
         return $"{tree} {JsonSerializer.Serialize(edits, WorkflowJson.Default.DictionaryStringString)}";
     }
 
+    /// <returns>The number of files that differ from the commit; null if none does, or if no checkout can be read.</returns>
+    public int? CountEdits() => ReadEdits() is { Count: > 0 } edits ? edits.Count : null;
+
     /// <summary>Names the files whose content differs. Committing an edit is no difference.</summary>
     /// <param name="later">The latest result of <see cref="Read"/>.</param>
     public IEnumerable<string> Compare(string earlier, string later)

@@ -24,6 +24,9 @@ internal sealed class RunFacts(Func<string, string?> environment)
 
     public SourceScope Scope { get; set; } = SourceScope.Checkout;
 
+    /// <summary>How many files of the checkout a person has changed; null if none is known.</summary>
+    public int? UncommittedCount { get; set; }
+
     /// <summary>The directory whose checkout is the source; null for the working directory.</summary>
     public string? Directory { get; init; }
 
@@ -124,9 +127,9 @@ internal sealed class RunFacts(Func<string, string?> environment)
             return null;
         var baseline = await BaselineCall.SendAsync(server, request, cancellationToken).ConfigureAwait(false);
         if (baseline is null)
-            source.Paths = null;
-        else
-            source.Comparisons = Checkout.Compare(source, baseline, cancellationToken);
+            return SourceSize.Fit(source with { Paths = null }, request);
+        source.UncommittedCount = UncommittedCount;
+        source.Comparisons = Checkout.Compare(source, baseline, cancellationToken);
         return SourceSize.Fit(source, request);
     }
 

@@ -12,6 +12,9 @@ public sealed record Source
     /// <summary>The commit and up to 29 first-parent ancestors, newest first. An item of a list has only the first commit.</summary>
     public IReadOnlyList<SourceCommit> Commits { get; set; } = [];
 
+    /// <summary>How many files a person has changed since the commit. With any, the request does not pass <c>promoteFrom</c>.</summary>
+    public int? UncommittedCount { get; set; }
+
     /// <summary>At most 20 directories or files that ship, relative to the repository's root; null for the whole repository.</summary>
     public IReadOnlyList<string>? Paths { get; set; }
 

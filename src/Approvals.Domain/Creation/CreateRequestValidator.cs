@@ -61,7 +61,7 @@ public static class CreateRequestValidator
             Title = draft.Title ?? deployment?.DefaultTitle(request.IsRollback) ?? "",
             Environment = environment,
             Deployment = deployment is null ? null : deployment with { Commit = request.Source?.Head.Id },
-            HasLocalEdits = deployment is not null && !errors.Any && request.ReadCheckout()?.HasLocalEdits == true,
+            HasLocalEdits = deployment is not null && !errors.Any && request.ReportsLocalEdits(),
         };
         request = request with { HasPolicyHighlights = !hasOwnHighlights && request.Highlights is not null };
         if (hasOwnHighlights && request.ContextHash.Length > 0)

@@ -14,12 +14,14 @@ internal static class SourceSpecReader
         var reference = ReadText(errors, "source.ref", spec.Ref, Source.MaxRef);
         errors.Add("source.commits", "Must have at least 1 commit.", when: spec.Commits is not { Count: > 0 });
         var commits = ReadList(errors, "source.commits", spec.Commits, Source.MaxCommits, ReadCommit);
+        errors.Add("source.uncommittedCount", "Must not be negative.", when: spec.UncommittedCount < 0);
         var paths = ReadList(errors, "source.paths", spec.Paths, Source.MaxPaths, ReadPath);
         var comparisons = ReadList(errors, "source.comparisons", spec.Comparisons, Source.MaxComparisons, ReadComparison);
         if (errors.Any)
             return null;
         return new Source(repository is null ? null : RepositoryUrl.WithoutCredentials(repository), reference, commits)
         {
+            UncommittedCount = spec.UncommittedCount > 0 ? spec.UncommittedCount : null,
             Paths = paths.Count == 0 ? null : paths,
             Comparisons = spec.Comparisons is null ? null : comparisons,
         };

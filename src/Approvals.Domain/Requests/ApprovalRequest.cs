@@ -332,8 +332,10 @@ public sealed record ApprovalRequest
     /// <inheritdoc cref="KeepsFromDeciding(Principal)"/>
     public bool KeepsFromDeciding(string principal) => !AllowSelfApproval && (principal == Requester.Text || principal == Initiator?.Text || OtherStarters?.Any(name => name.Text == principal) == true);
 
-    /// <summary>How many files of the requester's checkout differ from its commit; null if the context does not say.</summary>
-    public int? UncommittedCount() => ReadCheckout()?.UncommittedCount;
+    /// <summary>How many files of the requester's checkout differ from its commit; null if the request does not say.</summary>
+    public int? UncommittedCount() => Source?.UncommittedCount ?? ReadCheckout()?.UncommittedCount;
 
-    internal CheckoutReport? ReadCheckout() => CheckoutReport.Read(Context.Parse().Member(CheckoutReport.Member));
+    internal bool ReportsLocalEdits() => Source?.UncommittedCount > 0 || ReadCheckout()?.HasLocalEdits == true;
+
+    private CheckoutReport? ReadCheckout() => CheckoutReport.Read(Context.Parse().Member(CheckoutReport.Member));
 }

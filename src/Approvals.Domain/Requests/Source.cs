@@ -16,6 +16,10 @@ public sealed record Source(string? Repository, string? Ref, IReadOnlyList<Sourc
     public const int MaxRef = 300;
     public const int MaxSubject = 300;
 
+    /// <summary>How many files a person has changed since the commit; null if the requester reports none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? UncommittedCount { get; init; }
+
     /// <summary>The parts of the repository to which the comparisons' lists are limited; null for the whole repository.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Paths { get; init; }

@@ -12,6 +12,8 @@ public sealed record SourceSpec
     [Required]
     public IReadOnlyList<CommitSpec?>? Commits { get; init; }
 
+    public int? UncommittedCount { get; init; }
+
     public IReadOnlyList<string?>? Paths { get; init; }
 
     public IReadOnlyList<ComparisonSpec?>? Comparisons { get; init; }

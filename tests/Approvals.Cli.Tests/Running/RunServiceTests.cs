@@ -107,18 +107,38 @@ public sealed class RunServiceTests(RealService service) : IClassFixture<RealSer
     [Fact]
     public async Task Workflow_promotes_its_commit_from_staging()
     {
-        scripts.Folder.Write("w.yaml", $$"""
-            id: release
-            jobs:
-              - {id: staging, type: approval, config: {policy: staging, service: {{shop}} } }
-              - {id: test, type: step, dependencies: [staging], config: {run: "true"} }
-              - {id: production, type: approval, dependencies: [test], config: {policy: production, service: {{shop}} } }
-              - {id: deploy, type: step, dependencies: [production], config: {run: touch ../deployed} }
-            """);
+        WriteRelease(test: "echo stamped > first.txt");
 
         await SucceedAsync("approvals workflow run ../w.yaml");
 
         File.Exists(scripts.Folder.PathOf("deployed")).ShouldBeTrue();
+    }
+
+    [Fact]
+    public async Task Workflow_with_local_edits_neither_passes_nor_counts_for_a_promotion()
+    {
+        WriteRelease(test: "echo tested");
+
+        var edited = await scripts.RunAsync("cd shop; echo fix > first.txt; approvals workflow run ../w.yaml");
+        var clean = await scripts.RunAsync($"cd shop; git checkout -q .; {Production} -- true");
+
+        (edited.Exit, File.Exists(scripts.Folder.PathOf("deployed"))).ShouldBe((ExitCodes.Rejected, false), edited.Error);
+        edited.Error.ShouldContain("The checkout has uncommitted files.");
+        clean.Error.ShouldContain("has run in staging only with uncommitted files");
+    }
+
+    [Theory]
+    [InlineData("echo fix > first.txt", "", "rejected")]
+    [InlineData("echo fix > first.txt", "--revision HEAD", "approved")]
+    [InlineData("echo fix > first.txt; export CI=true", "", "approved")]
+    [InlineData("echo {} > untracked.json", "", "approved")]
+    public async Task Request_is_not_promoted_with_the_edits_of_a_person(string change, string option, string status)
+    {
+        await SucceedAsync($"{Staging} -- true");
+
+        var run = await scripts.RunAsync($"cd shop; {change}; approvals request --policy production --service {shop} {option} -o json");
+
+        ((string?)JsonNode.Parse(run.Output)!["status"]).ShouldBe(status, run.Output);
     }
 
     [Fact]
@@ -132,6 +152,15 @@ public sealed class RunServiceTests(RealService service) : IClassFixture<RealSer
         withoutEnvironment.Error.ShouldContain("--service: Name a policy that has an environment");
         otherService.Error.ShouldContain("which differs in --service.");
     }
+
+    private void WriteRelease(string test) => scripts.Folder.Write("w.yaml", $$"""
+        id: release
+        jobs:
+          - {id: staging, type: approval, config: {policy: staging, service: {{shop}} } }
+          - {id: test, type: step, dependencies: [staging], config: {run: "{{test}}"} }
+          - {id: production, type: approval, dependencies: [test], config: {policy: production, service: {{shop}} } }
+          - {id: deploy, type: step, dependencies: [production], config: {run: touch ../deployed} }
+        """);
 
     private async Task SaveAsync(string environment, string? promoteFrom)
     {

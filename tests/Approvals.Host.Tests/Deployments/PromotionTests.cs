@@ -69,6 +69,22 @@ public abstract class PromotionTests(DeploymentServers servers)
     }
 
     [Fact]
+    public async Task Source_can_report_local_edits()
+    {
+        await shop.DeployAsync(Staging, 1);
+
+        ReasonOf(await AskAsync(uncommittedCount: 2)).ShouldStartWith("The checkout has uncommitted files.");
+        (await AskAsync(uncommittedCount: -1)).Expect(400);
+        (await AskAsync(uncommittedCount: 0)).String("status").ShouldBe("pending");
+
+        Task<Reply> AskAsync(int uncommittedCount)
+        {
+            var commits = new[] { new { id = Support.Sources.IdOf(1), at = "2026-01-01T00:00:00Z" } };
+            return shop.SendAsync(Promoted, new { service = shop.Service, source = new { commits, uncommittedCount } });
+        }
+    }
+
+    [Fact]
     public async Task Latest_run_in_every_instance_must_have_succeeded()
     {
         await shop.DeployAsync(Staging, 1, "succeeded", "eu");

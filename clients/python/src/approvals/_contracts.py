@@ -261,6 +261,8 @@ class Source(JsonObject):
     ref: Optional[str]
     commits: List[SourceCommit]
     """Newest first. An item of a list has only the first commit."""
+    uncommitted_count: Optional[int]
+    """How many files a person has changed since the commit."""
     paths: Optional[List[str]]
     comparisons: Optional[List[Comparison]]
     """None in an item of a list, and if the client could not compare."""

@@ -253,6 +253,7 @@ Source:
     repository: The URL of the Git remote. Null if none was given.
     ref: The branch or tag. Null if none was given.
     commits: The request's commit and its first-parent ancestors, newest first.
+    uncommittedCount: The number of files that a person has changed since the commit. Absent if the requester reported none.
     paths: The paths to which the lists of the comparisons are limited. Absent for the whole repository.
     comparisons: Git's comparisons with other commits. Absent in lists, and if the requester sent none.
 

@@ -20,8 +20,8 @@ CreateApprovalRequest:
       `changedFiles` and `interruptedJobs`, and the number of `moreChangedFiles`. The last three cause warnings. With changed files,
       `contextHasOutputs: true` turns off auto-approval and allowances.
     source: >-
-      The [commits that the request ships](../integrate/what-ships.md): `repository`, `ref`, `commits`, `paths` and Git's `comparisons`.
-      It is not part of the context, and a retry with the same idempotency key can send a different one.
+      The [commits that the request ships](../integrate/what-ships.md): `repository`, `ref`, `commits`, `uncommittedCount`, `paths` and
+      Git's `comparisons`. It is not part of the context, and a retry with the same idempotency key can send a different one.
     rollback: >-
       Set it to true if the request goes back to an older version on purpose. A rollback is marked everywhere, no newer request cancels
       it, and it can start without votes if the policy allows that.
@@ -91,6 +91,7 @@ SourceSpec:
     repository: The URL of the Git remote. The server removes a user name and password.
     ref: The branch or tag.
     commits: The request's commit and up to 29 of its first-parent ancestors, newest first.
+    uncommittedCount: The number of files that a person has changed since the commit. With any, the request does not pass `promoteFrom`.
     paths: Up to 20 paths in the repository. The lists of the comparisons have only the commits that touch them.
     comparisons: Up to 5 comparisons, with the commits from `GET /api/baseline` and in their order. Omit it in a shallow clone.
 
