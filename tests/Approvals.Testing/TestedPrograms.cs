@@ -6,7 +6,10 @@ namespace Approvals.Testing;
 public static class TestedPrograms
 {
     /// <summary>The assembly of the server that <c>./test</c> has packaged, or else that of the normal build.</summary>
-    public static string Server => Environment.GetEnvironmentVariable("APPROVALS_HOST") ?? PathOf("Server");
+    public static string Server => Environment.GetEnvironmentVariable("APPROVALS_HOST") ?? UnpackagedServer;
+
+    /// <summary>The assembly of the normal build, which has no CLI to hand out.</summary>
+    public static string UnpackagedServer => PathOf("Server");
 
     /// <summary>The CLI that <c>./test</c> has packaged, or else that of the normal build. Its file name is <c>approvals</c>.</summary>
     public static string Cli => Environment.GetEnvironmentVariable("APPROVALS_CLI") ?? FrameworkDependentCli;

@@ -7,7 +7,7 @@ namespace Approvals.Samples.Tests.Ci;
 [Trait("Tier", "System")]
 public sealed class CliDownloadTests : IAsyncLifetime
 {
-    private readonly LiveService service = new();
+    private readonly LiveService service = new() { HostAssembly = TestedPrograms.UnpackagedServer };
 
     public Task InitializeAsync() => service.InitializeAsync();
 
