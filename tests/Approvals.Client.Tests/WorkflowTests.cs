@@ -238,6 +238,19 @@ public sealed class WorkflowTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Output_of_a_program_is_written_unchanged()
+    {
+        const string Line = "\e[32mok\e[0m\t##vso[task.progress]1";
+        using var text = new StringWriter();
+        var orchestrator = new WorkflowOrchestrator(new WorkflowOptions { Progress = new TextProgress(text) });
+        orchestrator.RegisterHandler("build", new CommandJobHandler("printf", "%s\\n", Line));
+
+        await orchestrator.ExecuteAsync(Workflow.Parse("""{"id": "w", "jobs": [{"id": "build", "type": "build"}]}"""));
+
+        text.ToString().ShouldContain($"build: running: {Line}\n", Case.Sensitive);
+    }
+
+    [Fact]
     public async Task Configuration_validation_reports_all_errors_before_any_job_runs()
     {
         var workflow = Workflow.Parse("""

@@ -136,9 +136,7 @@ internal sealed class ShellJobHandler(
         var shell = OperatingSystem.IsWindows()
             ? new CommandJobHandler("cmd.exe", "/d", "/c", text)
             : new CommandJobHandler("/bin/sh", "-ec", text) { Stop = signals.StopAsync, Settle = signals.SettleAsync };
-        return await shell.RunAsync(run with { Reporter = Print }, cancellationToken);
-
-        void Print(string line) => Output.Report(new JobProgress(run.WorkflowId, run.RunId, run.Job.Id, JobStage.Running, line));
+        return await shell.RunAsync(run with { Output = Output }, cancellationToken);
     }
 
     private static bool IsPinnedData(UsedFile file) => file is { Role: FileRole.Data, UnpinnedReason: null };

@@ -95,8 +95,8 @@ public sealed class CommandJobHandler(string program, params string[] arguments)
         using var process = new Process { StartInfo = start, EnableRaisingEvents = true };
         var exited = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         process.Exited += (_, _) => exited.TrySetResult();
-        process.OutputDataReceived += (_, line) => Report(run, line.Data);
-        process.ErrorDataReceived += (_, line) => Report(run, line.Data);
+        process.OutputDataReceived += (_, line) => Print(run, line.Data);
+        process.ErrorDataReceived += (_, line) => Print(run, line.Data);
         cancellationToken.ThrowIfCancellationRequested();
         run.Attempt?.Begin();
         process.Start();
@@ -142,10 +142,10 @@ public sealed class CommandJobHandler(string program, params string[] arguments)
             ? word
             : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 
-    private static void Report(JobRun run, string? line)
+    private static void Print(JobRun run, string? line)
     {
         if (!string.IsNullOrEmpty(line))
-            run.Report(line);
+            run.Output?.Report(new JobProgress(run.WorkflowId, run.RunId, run.Job.Id, JobStage.Running, line) { IsOutput = true });
     }
 
     private static string InputsOf(JobRun run)

@@ -46,6 +46,7 @@ internal sealed class HandlerCalls(
         var run = new JobRun(workflow.Id, journal.RunId, job, preparation.Dependencies)
         {
             Reporter = message => Progress.Say(job, message),
+            Output = Progress.Receiver,
             Attempt = new CommandAttempt(journal, job, requests),
             AsApproval = (handler, inner) => Open(job, handler, inner),
             OnApproved = gates.IsDirect(job) ? null : output => wrapped = output,

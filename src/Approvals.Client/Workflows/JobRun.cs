@@ -18,6 +18,9 @@ public sealed record JobRun(string WorkflowId, string RunId, Job Job, IReadOnlyD
 
     internal Action<string>? Reporter { get; init; }
 
+    /// <summary>Receives the lines that the job's program prints.</summary>
+    internal IProgress<JobProgress>? Output { get; init; }
+
     /// <summary>For an approval job, cancelled when no job can use the approval any more.</summary>
     internal CancellationToken Unneeded { get; init; }
 

@@ -8,6 +8,8 @@ internal sealed class RunProgress(Workflow workflow, string runId, WorkflowOptio
 {
     private const string NothingRan = "Nothing ran, because the journal belongs to a finished run. To run again, use a new journal file.";
 
+    public IProgress<JobProgress>? Receiver => options.Progress;
+
     public void Say(Job job, string message) => Report(job, JobStage.Running, message);
 
     public void ReportStart(Job job) => Report(job, JobStage.Started, null);
@@ -36,5 +38,5 @@ internal sealed class RunProgress(Workflow workflow, string runId, WorkflowOptio
     }
 
     private void Report(Job job, JobStage stage, string? message) =>
-        options.Progress?.Report(new JobProgress(workflow.Id, runId, job.Id, stage, message));
+        Receiver?.Report(new JobProgress(workflow.Id, runId, job.Id, stage, message));
 }

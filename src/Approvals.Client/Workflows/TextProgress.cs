@@ -12,7 +12,8 @@ public sealed class TextProgress(TextWriter output) : IProgress<JobProgress>
     {
         var stage = value.Stage == JobStage.Restored ? "already succeeded" : value.Stage.ToString().ToLowerInvariant();
         var ending = value.Message is { } message ? $": {message.ReplaceLineEndings(" ")}" : "";
+        var line = $"{value.JobId}: {stage}{ending}";
         lock (gate)
-            output.WriteLine(LogText.Line($"{value.JobId}: {stage}{ending}"));
+            output.WriteLine(value.IsOutput ? line : LogText.Line(line));
     }
 }
