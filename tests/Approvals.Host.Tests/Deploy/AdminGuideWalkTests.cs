@@ -21,10 +21,12 @@ public sealed class AdminGuideWalkTests
     private const string Result = """
 
         echo
-        # Shards still move to the node that has just come back.
+        # The node that has just come back serves before it has joined the cluster, and shards then move to it.
         for second in {1..30}; do
           CLUSTER=$(curl -fsS "https://$DOMAIN/api/cluster" -H "Authorization: Bearer $OPERATOR")
-          [ "$(grep -o '"shards":\[[0-9,]*\]' <<<"$CLUSTER" | grep -o '[0-9][0-9]*' | wc -l)" != 30 ] || break
+          UP=$(grep -o '"state":"up"' <<<"$CLUSTER" | wc -l)
+          SHARDS=$(grep -o '"shards":\[[0-9,]*\]' <<<"$CLUSTER" | grep -o '[0-9][0-9]*' | wc -l)
+          [ "$UP $SHARDS" != "3 30" ] || break
           sleep 1
         done
         echo "$CLUSTER"
