@@ -6,7 +6,7 @@ namespace Approvals.Client.Workflows;
 internal sealed record JobPins(string? Coverage, Dictionary<string, string> Digests)
 {
     /// <summary>Keyed digests for the pins whose values can be guessed. They replace those digests in every hash that is sent.</summary>
-    public Dictionary<string, string> KeyedDigests { get; init; } = [];
+    public Dictionary<string, string> KeyedDigests { get; init; } = new(StringComparer.Ordinal);
 
     public IEnumerable<KeyValuePair<string, string>> SentDigests =>
         Digests.Select(pin => KeyValuePair.Create(pin.Key, KeyedDigests.GetValueOrDefault(pin.Key, pin.Value)));
