@@ -114,8 +114,9 @@ internal sealed class World(int seed, PolicyDocument policy)
 
     public void Save(TrackedRequest request, DecisionResult result)
     {
+        // The baseline belongs to the request that was read with the group, so the storage does not keep it.
         if (result.Group is { } group)
-            Groups[group.Key] = group;
+            Groups[group.Key] = group with { Baseline = null };
         if (result.Events.Count == 0 && result.Start is null)
             return;
         Commits.Add(new Commit(request, request.State, result) { WasFrozen = IsFrozen(request) });
