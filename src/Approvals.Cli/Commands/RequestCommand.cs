@@ -32,7 +32,7 @@ internal static class RequestCommand
         {
             var request = await options.ReadAsync(parsed, session.Terminal, additions: null, cancellationToken);
             request = source.Apply(parsed, session, request);
-            SourceOptions.ReportEdits(session, [request], new FileChoices([], [], ShowsCode: false));
+            SourceOptions.ReportEdits(session, new FileChoices([], [], ShowsCode: false));
             var isWaiting = parsed.GetValue(wait) || parsed.GetValue(limit) is not null;
             var isWithdrawn = parsed.GetValue(cancelsOnExit);
             if (isWithdrawn && !isWaiting)

@@ -48,13 +48,25 @@ internal sealed class SourceOptions
         return IsRollback(parsed) ? request with { Rollback = true } : request;
     }
 
-    /// <summary>Reports a person's edits to tracked files, for a command whose context does not describe the checkout.</summary>
+    /// <summary>Makes each request report the edited tracked files, for a command whose context does not describe the checkout.</summary>
     /// <remarks>In CI, only the pipeline's own steps change files. With a revision, the checkout is not what ships.</remarks>
-    public static void ReportEdits(Session session, IEnumerable<CreateApproval> requests, FileChoices choices)
+    public static void ReportEdits(Session session, FileChoices choices)
     {
-        var shipsCheckout = session.Facts.Scope.Revision is null && requests.Any(request => request.NamesGroup);
-        if (shipsCheckout && !CiFacts.IsInCi(session.Environment))
-            session.Facts.UncommittedCount = new TrackedContent(choices, session.Git).CountEdits();
+        if (session.Facts.Scope.Revision is null && !CiFacts.IsInCi(session.Environment))
+            session.Facts.CountEdits = Count;
+
+        int? Count()
+        {
+            try
+            {
+                return new TrackedContent(choices, session.Git).CountEdits();
+            }
+            catch (CheckoutException unreadable)
+            {
+                session.Terminal.Tell($"Warning: the request names no commit, because the checkout cannot be read: {unreadable.Reason}.");
+                return null;
+            }
+        }
     }
 
     /// <summary>Passes the paths and the revision to the session's facts.</summary>

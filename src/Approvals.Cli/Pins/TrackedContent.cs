@@ -18,13 +18,22 @@ internal sealed class TrackedContent(FileChoices choices, Git git)
         if (choices.IsExempt("."))
             return null;
         var tree = git.TryRead(Environment.CurrentDirectory, "rev-parse", "--verify", "--quiet", "HEAD^{tree}");
-        if (tree is null || !withEdits || ReadEdits() is not { } edits)
+        if (tree is null || !withEdits)
             return tree;
-        return $"{tree} {JsonSerializer.Serialize(edits, WorkflowJson.Default.DictionaryStringString)}";
+        try
+        {
+            return $"{tree} {JsonSerializer.Serialize(ReadEdits(), WorkflowJson.Default.DictionaryStringString)}";
+        }
+        catch (CheckoutException)
+        {
+            // Pinning the checkout for a request reports the reason.
+            return tree;
+        }
     }
 
-    /// <returns>The number of files that differ from the commit; null if none does, or if no checkout can be read.</returns>
-    public int? CountEdits() => ReadEdits() is { Count: > 0 } edits ? edits.Count : null;
+    /// <summary>Counts the pinned files that differ from the commit.</summary>
+    /// <exception cref="CheckoutException">Git has failed, or has taken too long.</exception>
+    public int CountEdits() => ReadEdits().Count;
 
     /// <summary>Names the files whose content differs. Committing an edit is no difference.</summary>
     /// <param name="later">The latest result of <see cref="Read"/>.</param>
@@ -43,19 +52,10 @@ internal sealed class TrackedContent(FileChoices choices, Git git)
         ? (tree, JsonSerializer.Deserialize(edits, WorkflowJson.Default.DictionaryStringString))
         : (text, null);
 
-    /// <returns>Null if Git cannot read the checkout. Pinning it for a request reports the reason.</returns>
-    private Dictionary<string, string>? ReadEdits()
+    private Dictionary<string, string> ReadEdits()
     {
         var checkouts = new CheckoutPins(choices, git);
-        try
-        {
-            checkouts.Pin([], withUntracked: false, ciCommit: null, CancellationToken.None);
-        }
-        catch (CheckoutException)
-        {
-            return null;
-        }
-
+        checkouts.Pin([], withUntracked: false, ciCommit: null, CancellationToken.None);
         return checkouts.All.SelectMany(checkout => checkout.Files)
             .Where(file => FileKinds.ExemptionOf(file.Key, option: "") != FileKinds.Database)
             .ToDictionary(file => PinSet.KeyOf(file.Key), file => file.Value, StringComparer.Ordinal);

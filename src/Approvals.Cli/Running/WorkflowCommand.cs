@@ -107,7 +107,7 @@ internal static class WorkflowCommand
             if (orchestrator.Validate(workflow) is { Count: > 0 } errors)
                 throw new UsageException(string.Join(Environment.NewLine, errors));
             source.Apply(parsed, session, RequestsOf(workflow), "'service' or 'concurrency' in an approval job");
-            SourceOptions.ReportEdits(session, RequestsOf(workflow), choices);
+            SourceOptions.ReportEdits(session, choices);
             if (parsed.GetValue(runId) is null && options.JournalFile is null)
                 options.OnRunId = id => session.Terminal.Tell($"To resume after an interruption, run the command again with --run-id {id}");
             var result = await ExecuteAsync(session, orchestrator.ExecuteAsync(workflow, parsed.GetValue(runId), cancellationToken));

@@ -24,8 +24,8 @@ internal sealed class RunFacts(Func<string, string?> environment)
 
     public SourceScope Scope { get; set; } = SourceScope.Checkout;
 
-    /// <summary>How many files of the checkout a person has changed; null if none is known.</summary>
-    public int? UncommittedCount { get; set; }
+    /// <summary>Counts the checkout's uncommitted files for each request. If it returns null, the request names no commit.</summary>
+    public Func<int?> CountEdits { get; set; } = () => 0;
 
     /// <summary>The directory whose checkout is the source; null for the working directory.</summary>
     public string? Directory { get; init; }
@@ -123,12 +123,12 @@ internal sealed class RunFacts(Func<string, string?> environment)
 
     private async Task<Source?> ReadSourceAsync(CreateApproval request, Repeater server, CancellationToken cancellationToken)
     {
-        if (Checkout.ReadScope() is not { } source)
+        if (Checkout.ReadScope() is not { } source || CountEdits() is not { } edits)
             return null;
         var baseline = await BaselineCall.SendAsync(server, request, cancellationToken).ConfigureAwait(false);
         if (baseline is null)
             return SourceSize.Fit(source with { Paths = null }, request);
-        source.UncommittedCount = UncommittedCount;
+        source.UncommittedCount = edits > 0 ? edits : null;
         source.Comparisons = Checkout.Compare(source, baseline, cancellationToken);
         return SourceSize.Fit(source, request);
     }

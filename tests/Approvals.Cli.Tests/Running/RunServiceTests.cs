@@ -104,14 +104,39 @@ public sealed class RunServiceTests(RealService service) : IClassFixture<RealSer
         late.Exit.ShouldBe(ExitCodes.Expired, late.Error);
     }
 
-    [Fact]
-    public async Task Workflow_promotes_its_commit_from_staging()
+    [Theory]
+    [InlineData("true", "")]
+    [InlineData("echo stamped > first.txt", "--no-pin first.txt")]
+    public async Task Workflow_promotes_its_commit_from_staging(string test, string option)
     {
-        WriteRelease(test: "echo stamped > first.txt");
+        WriteRelease(test);
 
-        await SucceedAsync("approvals workflow run ../w.yaml");
+        await SucceedAsync($"approvals workflow run ../w.yaml {option}");
 
         File.Exists(scripts.Folder.PathOf("deployed")).ShouldBeTrue();
+    }
+
+    [Fact]
+    public async Task Workflow_does_not_promote_an_edit_that_appears_while_staging_runs()
+    {
+        WriteRelease(test: "echo fix | tee first.txt");
+
+        var run = await scripts.RunAsync("cd shop; approvals workflow run ../w.yaml");
+
+        (run.Exit, File.Exists(scripts.Folder.PathOf("deployed"))).ShouldBe((ExitCodes.Rejected, false), run.Error);
+        run.Error.ShouldContain("The checkout has uncommitted files.");
+    }
+
+    [Fact]
+    public async Task Request_names_no_commit_if_its_edits_cannot_be_counted()
+    {
+        await SucceedAsync($"{Staging} -- true");
+
+        var request = $"approvals request --policy production --service {shop} --wait";
+        var run = await scripts.RunAsync($"cd shop; echo broken > .git/index; {request}");
+
+        run.Exit.ShouldBe(ExitCodes.Rejected, run.Error);
+        run.Error.ShouldContain("the request names no commit, because the checkout cannot be read: ");
     }
 
     [Fact]
