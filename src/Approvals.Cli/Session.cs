@@ -125,13 +125,15 @@ internal sealed class Session(Terminal terminal, Func<string, string?> environme
     /// <summary>The token in <c>--token</c> or the environment.</summary>
     public string? GivenToken(ParseResult parsed) => parsed.GetValue(token) ?? Environment("APPROVALS_TOKEN");
 
+    /// <summary>The given or saved token; null if the token comes from a file or from OIDC.</summary>
+    public string? FixedToken(ParseResult parsed) => (HasToken(parsed) ? GivenToken(parsed) : SavedTokenFor(AddressOf(parsed)))?.Trim();
+
     /// <summary>Only a token that stays the same gives a later run the same digests. Without one, they have a random key.</summary>
     public CapturedSecrets SecretsOf(ParseResult parsed)
     {
-        var key = HasToken(parsed) ? GivenToken(parsed) : SavedTokenFor(AddressOf(parsed));
         var names = System.Environment.GetEnvironmentVariables().Keys.Cast<string>();
         var variables = names.Select(name => (name, Environment(name) ?? ""));
-        return new CapturedSecrets(DigestKey.Of(key?.Trim()), variables);
+        return new CapturedSecrets(DigestKey.Of(FixedToken(parsed)), variables);
     }
 
     /// <summary>Reads a text from any address. The request carries no token, because the address may belong to another service.</summary>

@@ -108,6 +108,16 @@ internal sealed class AutomaticPins
         return [.. paths.Select(KeyOf).Concat(Patterns).Distinct(StringComparer.Ordinal)];
     }
 
+    /// <summary>True if a pinned file has content that no pinned commit has.</summary>
+    /// <param name="isShown">Leaves out a file that a command names.</param>
+    public bool HasFileOutsideCommit(Func<UsedFile, bool> isShown)
+    {
+        var shown = Files.Where(isShown).Select(file => KeyOf(file.Path));
+        var unshown = Digests.Keys.Except(shown, StringComparer.Ordinal).Where(File.Exists).ToList();
+        var committed = Checkouts.All.SelectMany(checkout => checkout.TrackedFiles().Where(path => !checkout.Files.ContainsKey(path)));
+        return unshown.Count > 0 && unshown.Select(Path.GetFullPath).Except(committed, StringComparer.Ordinal).Any();
+    }
+
     public string DigestOfDirectory(string directory, CancellationToken cancellationToken)
     {
         var lines = choices.FilesIn(directory, cancellationToken).Select(key => $"{key}\0{Digests.GetValueOrDefault(key)}\0");

@@ -24,8 +24,6 @@ internal static partial class JobVariables
         return values;
     }
 
-    public static string PinKeyOf(string name) => $"the variable {name}";
-
     [GeneratedRegex(@"\$\{?(?<name>[A-Za-z_][A-Za-z0-9_]*)|%(?<name>[A-Za-z_][A-Za-z0-9_]*)%", RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Reference();
 }

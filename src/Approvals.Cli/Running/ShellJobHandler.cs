@@ -76,11 +76,8 @@ internal sealed class ShellJobHandler(
             return null;
         var lines = checkouts.Concat(pins.ListFiles(choices.Pinned)).Concat(ListUnpinned(pins.Files))
             .Append("The files are checked before the first job and after any wait. Each job's scripts are checked before that job.");
-        var keyed = VariablesOf(jobs).ToDictionary(
-            variable => JobVariables.PinKeyOf(variable.Key),
-            variable => Values.Secrets.Marker(variable.Key, variable.Value),
-            StringComparer.Ordinal);
-        return new JobPins(HiddenCharacters.MarkLine(string.Join(' ', lines)), pins.Digests) { KeyedDigests = keyed };
+        var hasUnshownContent = VariablesOf(jobs).Count > 0 || pins.HasFileOutsideCommit(file => JobFiles.IsShown(file, choices));
+        return new JobPins(HiddenCharacters.MarkLine(string.Join(' ', lines)), pins.Digests) { HasUnshownContent = hasUnshownContent };
     }
 
     public IEnumerable<string> FindChanges(
@@ -155,7 +152,7 @@ internal sealed class ShellJobHandler(
             pins.Digests[$"the option --no-pin {path}"] = "";
         var variables = VariablesOf(jobs);
         foreach (var (name, value) in variables)
-            pins.Digests[JobVariables.PinKeyOf(name)] = CoveredCommands.HashOf(value);
+            pins.Digests[$"the variable {name}"] = CoveredCommands.HashOf(value);
         if (variables.Count > 0)
             lines.Add($"These variables are pinned, but not shown: {CheckoutReport.List([.. variables.Keys], variables.Count)}.");
         return (pins, lines);

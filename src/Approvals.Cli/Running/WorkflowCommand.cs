@@ -99,6 +99,7 @@ internal static class WorkflowCommand
             var approvals = new ApprovalJobHandler(session.PatientClient(parsed))
             {
                 Facts = session.Facts,
+                MaskKey = session.FixedToken(parsed),
                 Rollback = source.IsRollback(parsed),
                 CiJob = ciJob,
                 OnOutage = session.Outages.Report,

@@ -29,7 +29,8 @@ public sealed class ApprovalJobHandler(ApprovalsClient client) : IJobHandler
     /// <summary>If set, it receives the lines about outages, which concern all jobs, instead of a job's progress.</summary>
     internal Action<string>? OnOutage { get; init; }
 
-    internal string? MaskKey => client.MaskKey;
+    /// <summary>A token that stays the same, and so can key the digests in a request; null if there is none.</summary>
+    internal string? MaskKey { get => field ?? client.MaskKey; init; }
 
     private HttpGateServer Server => field ??= client.GateServer with { WithdrawalReason = WithdrawalReasons.UnneededByWorkflow };
 

@@ -32,8 +32,10 @@ internal sealed record CoveredCommands
     private readonly List<string> finished;
     private readonly bool hasFiles;
 
-    /// <summary>The hash of the masked commands. With <see cref="Hash"/>, a reader could test guesses of a secret.</summary>
-    private readonly string sentHash;
+    /// <summary>The hash of the masked commands and the pins. With <see cref="Hash"/>, a reader could test guesses of a secret.</summary>
+    private readonly string maskedHash;
+
+    private readonly bool hasUnshownContent;
 
     /// <param name="jobs">The covered jobs that their handlers describe, in dependency order.</param>
     /// <param name="pins">The files of each handler.</param>
@@ -50,8 +52,9 @@ internal sealed record CoveredCommands
         hasFiles = pins.Values.Any(files => files.Digests.Count > 0);
         var lines = pins.Values.Select(files => files.Coverage).OfType<string>().ToList();
         Coverage = lines.Count == 0 ? null : string.Join(' ', lines);
-        Hash = HashOf(jobs, pins, files => files.Digests);
-        sentHash = HashOf(sent, pins, files => files.SentDigests);
+        hasUnshownContent = pins.Values.Any(files => files.HasUnshownContent) || !sent.SequenceEqual(jobs);
+        Hash = HashOf(jobs, pins);
+        maskedHash = HashOf(sent, pins);
     }
 
     /// <summary>Says what is pinned; null if the handlers have nothing to say.</summary>
@@ -81,10 +84,12 @@ internal sealed record CoveredCommands
 
     /// <summary>Puts the commands first, so that no Markdown in the description can hide them.</summary>
     /// <param name="key">The idempotency key, which salts the fingerprint of the files.</param>
-    public string? AddTo(string? description, string key)
+    /// <param name="secret">Keys the hashes if they cover unshown content, so that a reader cannot test guesses of it.</param>
+    public string? AddTo(string? description, string key, string secret)
     {
         if (entries.Count == 0 && finished.Count == 0)
             return description;
+        var sentHash = hasUnshownContent ? KeyedHashOf(maskedHash, secret) : maskedHash;
         var length = 0;
         var shown = entries.TakeWhile(entry => (length += entry.Length) <= MaxLength).ToList();
         string?[] parts =
@@ -94,24 +99,26 @@ internal sealed record CoveredCommands
             finished.Count == 0 ? null : $"{FinishedText}\n\n{CodeBlockOf(Visible(NamesOf(finished)))}",
             Coverage is null ? null : string.Concat(Coverage.Select(InMarkdown)),
             // A file that is not shown must change the request too, or its key would replay the approval of the earlier content.
-            hasFiles ? $"Fingerprint of the pinned files: {FingerprintOf(key)}" : null,
+            hasFiles ? $"Fingerprint of the pinned files: {FingerprintOf(key + sentHash)}" : null,
             description,
         ];
         return string.Join("\n\n", parts.OfType<string>());
     }
 
-    private static string HashOf(
-        List<JobCommand> jobs, Dictionary<string, JobPins> pins, Func<JobPins, IEnumerable<KeyValuePair<string, string>>> digestsOf)
+    private static string HashOf(List<JobCommand> jobs, Dictionary<string, JobPins> pins)
     {
         // Without files, this is the hash of version 0.5.0, whose approvals for handlers in code therefore stay valid.
         var commands = jobs.OrderBy(job => job.JobId, StringComparer.Ordinal).Select(job => $"({job.JobId}, {job.Command}, )");
         var digests = pins.OrderBy(files => files.Key, StringComparer.Ordinal).SelectMany(files =>
-            digestsOf(files.Value).Select(pin => $"{pin.Key}\0{pin.Value}").Order(StringComparer.Ordinal).Prepend(files.Key));
+            files.Value.Digests.Select(pin => $"{pin.Key}\0{pin.Value}").Order(StringComparer.Ordinal).Prepend(files.Key));
         return HashOf(string.Join('\0', commands.Concat(digests)));
     }
 
-    private string FingerprintOf(string key) =>
-        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(key + sentHash)), 0, FingerprintBytes);
+    private static string KeyedHashOf(string text, string secret) =>
+        Convert.ToHexStringLower(HMACSHA256.HashData(Encoding.UTF8.GetBytes(secret), Encoding.UTF8.GetBytes(text)));
+
+    private static string FingerprintOf(string text) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, FingerprintBytes);
 
     private IEnumerable<JobCommand> CommandsThatFit()
     {

@@ -118,6 +118,7 @@ internal sealed class HandlerCalls(
             run.Report($"changed during this run: {CoveredCommands.NamesOf(commands.ChangedFiles)}");
         var scope = new ApprovalScope(journal.Collector, commands)
         {
+            Secret = string.IsNullOrEmpty(handler.MaskKey) ? journal.Collector : handler.MaskKey,
             // A wrapper may act on the approval itself.
             IsCollectedLater = gates.IsDirect(job) && GatesJobs(job),
             EarlierGates = GatesBefore(job),

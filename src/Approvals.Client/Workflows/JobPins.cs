@@ -5,9 +5,6 @@ namespace Approvals.Client.Workflows;
 /// <param name="Digests">The digests by path. Approvers do not see them.</param>
 internal sealed record JobPins(string? Coverage, Dictionary<string, string> Digests)
 {
-    /// <summary>Keyed digests for the pins whose values can be guessed. They replace those digests in every hash that is sent.</summary>
-    public Dictionary<string, string> KeyedDigests { get; init; } = new(StringComparer.Ordinal);
-
-    public IEnumerable<KeyValuePair<string, string>> SentDigests =>
-        Digests.Select(pin => KeyValuePair.Create(pin.Key, KeyedDigests.GetValueOrDefault(pin.Key, pin.Value)));
+    /// <summary>False if approvers can read everything that is pinned, in the request or in its commit.</summary>
+    public bool HasUnshownContent { get; init; } = Digests.Count > 0;
 }

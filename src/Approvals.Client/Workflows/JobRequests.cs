@@ -123,7 +123,8 @@ internal sealed class JobRequests(ApprovalsClient client, JobRun run, CreateAppr
         // A program that calls the handler itself has named the run, so its key replays the approval.
         if (run.Scope is not { } scope)
             return await CreateOrReplayAsync(body, next, cancellationToken).ConfigureAwait(false);
-        var structured = body with { Description = scope.Commands.AddTo(request.Description, key), Execution = scope.Commands.Execution };
+        var description = scope.Commands.AddTo(request.Description, key, scope.Secret);
+        var structured = body with { Description = description, Execution = scope.Commands.Execution };
         var earlier = mayHaveEarlierRequest
             ? await FindEarlierAsync([structured, body], next, cancellationToken).ConfigureAwait(false)
             : null;

@@ -360,12 +360,17 @@ public sealed class WorkflowPinTests(RealService service) : IClassFixture<RealSe
     }
 
     [Theory]
-    [InlineData("echo deployed", 1)]
-    [InlineData("echo $PIN", 2)]
-    public async Task Fingerprint_of_a_variable_cannot_be_computed_without_the_token(string command, int fingerprints)
+    [InlineData("true", "echo deployed", 1)]
+    [InlineData("true", "echo $PIN", 2)]
+    [InlineData("echo PIN=4711 > .env", "echo deployed", 2)]
+    [InlineData("echo 4711 > pin.yaml", "cat pin.yaml", 2)]
+    [InlineData($"echo 4711 > pin.yaml; git init -q; git add pin.yaml; {Commit}", "cat pin.yaml", 1)]
+    [InlineData($"echo 1 > pin.yaml; git init -q; git add pin.yaml; {Commit}; echo 4711 > pin.yaml", "echo deployed", 2)]
+    public async Task Fingerprint_of_unshown_content_cannot_be_computed_without_the_token(string setup, string command, int fingerprints)
     {
         Write($"id: gate, {Gate}", Job("deploy", "gate", $"sh deploy.sh; {command}"));
         scripts.Folder.Write("deploy.sh", "true");
+        (await scripts.RunAsync(setup)).Exit.ShouldBe(0);
         var descriptions = new List<string>();
         foreach (var requester in new[] { "first", "second" })
         {
@@ -379,6 +384,25 @@ public sealed class WorkflowPinTests(RealService service) : IClassFixture<RealSe
 
         descriptions.ShouldAllBe(description => description.Contains("Fingerprint of the pinned files", StringComparison.Ordinal));
         descriptions.Distinct().Count().ShouldBe(fingerprints);
+    }
+
+    [Theory]
+    [InlineData("", "--run-id 7")]
+    [InlineData("echo $APPROVALS_TOKEN > token; unset APPROVALS_TOKEN; export APPROVALS_TOKEN_FILE=token;", "--journal run.jsonl")]
+    public async Task Request_with_unshown_content_is_resumed_with_a_fixed_token_or_a_journal(string setup, string option)
+    {
+        Write($"id: gate, {Gate}", Job("deploy", "gate", "echo deployed"));
+        scripts.Folder.Write(".env", "PIN=4711");
+        var ids = new List<string>();
+        for (var process = 0; process < 2; process++)
+        {
+            using var run = scripts.Start($"{setup} exec approvals workflow run w.yaml {option}");
+            ids.Add(await Approver.IdInAsync(run));
+            run.Send("TERM");
+            await run.EndAsync();
+        }
+
+        ids[1].ShouldBe(ids[0]);
     }
 
     /// <summary>No approval depends on <c>notify</c>, and the approval depends on <c>build</c> only indirectly.</summary>

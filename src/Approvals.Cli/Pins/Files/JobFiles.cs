@@ -16,6 +16,9 @@ internal static class JobFiles
     public static string Describe(string command, FileChoices choices) =>
         string.Concat(Of(command).Where(file => file.Role != FileRole.Data).Select(file => Describe(file, choices)));
 
+    public static bool IsShown(UsedFile file, FileChoices choices) =>
+        file.Role != FileRole.Data && !choices.IsUnpinned(file.Path) && CodeFile.Read(file, LargestShown) is (not null, _);
+
     private static string Describe(UsedFile file, FileChoices choices)
     {
         var name = file.Path.ReplaceLineEndings(" ");
