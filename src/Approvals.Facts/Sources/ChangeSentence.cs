@@ -13,6 +13,15 @@ internal static class ChangeSentence
 {
     public static RequestNotice? Of(Approval approval, RequestChange change)
     {
+        var sentence = AboutCommits(approval, change);
+        if (sentence is null || approval.Request.UncommittedCount() is not (> 0 and var uncommitted))
+            return sentence;
+        // Git compares commits, and the command runs in the checkout.
+        return sentence with { Detail = $"{sentence.Detail} The checkout has {Quantity.Of(uncommitted, "uncommitted file")}." };
+    }
+
+    private static RequestNotice? AboutCommits(Approval approval, RequestChange change)
+    {
         if (change.Baseline is not { } baseline)
             return null;
         if (baseline.Live is not { } live)
@@ -49,22 +58,13 @@ internal static class ChangeSentence
     {
         var (added, removed) = (comparison.Added, comparison.Removed);
         if (comparison.Relation == CommitRelation.Same)
-            return DescribeSame(approval.Request);
+            return (approval.Request.UncommittedCount() > 0 ? "The commit has the same files as" : "The files are unchanged from", ".");
         var end = "." + CommitCounts.AboutPaths(comparison);
         if (removed.Count > 0)
             return ($"Does not contain {CommitCounts.Of(removed)} of", added.Count > 0 ? $", and adds {CommitCounts.Of(added)}{end}" : end);
         if (added.Count > 0)
             return ($"Adds {CommitCounts.Of(added)} to", end);
         return ("The files differ from", ". No ordinary commit accounts for that, so check the merge commits.");
-    }
-
-    /// <summary>Git compares commits, and the command runs in the checkout.</summary>
-    private static (string Verb, string Ending) DescribeSame(ApprovalRequest request)
-    {
-        var uncommitted = request.UncommittedCount() ?? 0;
-        return uncommitted == 0
-            ? ("The files are unchanged from", ".")
-            : ("The commit has the same files as", $". The checkout has {Quantity.Of(uncommitted, "uncommitted file")}.");
     }
 
     private static (string Verb, string Ending) DescribeUnknown(Approval approval, RequestChange change, BaselineRun live)

@@ -12,7 +12,8 @@ public static class CommitNotes
 
     public static IReadOnlyList<RequestNotice> Of(ShippedChanges changes)
     {
-        RequestNotice[] summary = changes.Summary is { } sentence && !changes.IsFirstRun ? [sentence with { Label = "Changes" }] : [];
+        var isNoteworthy = !changes.IsFirstRun || changes.Source.UncommittedCount > 0;
+        RequestNotice[] summary = changes.Summary is { } sentence && isNoteworthy ? [sentence with { Label = "Changes" }] : [];
         var isNamed = changes.ListsOwnCommit || (summary.Length == 0 && changes.IsCommitInContext);
         RequestNotice[] own = isNamed ? [] : [Line("At commit", changes.Source.Head)];
         return

@@ -281,6 +281,17 @@ public sealed class ShippedChangesTests(RedeemTests.Nodes nodes) : IClassFixture
     }
 
     [Fact]
+    public async Task Summary_of_a_first_run_counts_the_uncommitted_files_of_its_source()
+    {
+        var commits = new[] { new { id = Sources.IdOf(1), at = "2026-01-01T00:00:00Z" } };
+        var body = new { title = "Deploy", approvers = Approvers, concurrency, source = new { commits, uncommittedCount = 2 } };
+
+        var changes = await ChangesAsync((await nodes.One.PostAsync(Ci, "/api/approvals", body)).Expect(201).String("id"));
+
+        changes.Summary.ShouldBe("This concurrency group has no earlier run. The checkout has 2 uncommitted files.");
+    }
+
+    [Fact]
     public async Task Note_names_only_the_commits_that_are_not_live()
     {
         await DeployAsync(Sources.Compared(3));
