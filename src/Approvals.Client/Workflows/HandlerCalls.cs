@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
+using Approvals.Client.Transport;
 
 namespace Approvals.Client.Workflows;
 
@@ -118,7 +119,7 @@ internal sealed class HandlerCalls(
             run.Report($"changed during this run: {CoveredCommands.NamesOf(commands.ChangedFiles)}");
         var scope = new ApprovalScope(journal.Collector, commands)
         {
-            Secret = string.IsNullOrEmpty(handler.MaskKey) ? journal.Collector : handler.MaskKey,
+            Secret = journal.HasFile ? journal.Collector : DigestKey.Of(handler.MaskKey),
             // A wrapper may act on the approval itself.
             IsCollectedLater = gates.IsDirect(job) && GatesJobs(job),
             EarlierGates = GatesBefore(job),

@@ -24,6 +24,8 @@ internal sealed class RunJournal : IDisposable
 
     public string RunId { get; }
 
+    public bool HasFile => file is not null;
+
     /// <summary>The journal is never pinned, even in a directory that a command names. Empty if there is no file.</summary>
     public string PinKey => file is null ? "" : PinSet.KeyOf(file.Name);
 

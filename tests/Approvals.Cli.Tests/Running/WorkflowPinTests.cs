@@ -387,16 +387,18 @@ public sealed class WorkflowPinTests(RealService service) : IClassFixture<RealSe
     }
 
     [Theory]
-    [InlineData("", "--run-id 7")]
-    [InlineData("echo $APPROVALS_TOKEN > token; unset APPROVALS_TOKEN; export APPROVALS_TOKEN_FILE=token;", "--journal run.jsonl")]
-    public async Task Request_with_unshown_content_is_resumed_with_a_fixed_token_or_a_journal(string setup, string option)
+    [InlineData("--run-id 7", false)]
+    [InlineData("--journal run.jsonl", true)]
+    public async Task Request_with_unshown_content_is_resumed_with_the_same_token_or_a_journal(string option, bool changesToken)
     {
         Write($"id: gate, {Gate}", Job("deploy", "gate", "echo deployed"));
         scripts.Folder.Write(".env", "PIN=4711");
+        var first = Tokens.Create("ci", ["requester"], []);
+        var second = changesToken ? Tokens.Create("ci", ["requester"], ["other"]) : first;
         var ids = new List<string>();
-        for (var process = 0; process < 2; process++)
+        foreach (var token in new[] { first, second })
         {
-            using var run = scripts.Start($"{setup} exec approvals workflow run w.yaml {option}");
+            using var run = scripts.Start($"exec approvals workflow run w.yaml {option}", ("APPROVALS_TOKEN", token));
             ids.Add(await Approver.IdInAsync(run));
             run.Send("TERM");
             await run.EndAsync();
