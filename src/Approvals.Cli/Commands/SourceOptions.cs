@@ -3,6 +3,7 @@ using Approvals.Cli.Pins;
 using Approvals.Cli.Pins.Files;
 using Approvals.Client.Ci;
 using Approvals.Client.Contracts;
+using Approvals.Client.Pins;
 
 namespace Approvals.Cli.Commands;
 
@@ -49,7 +50,10 @@ internal sealed class SourceOptions
     }
 
     /// <summary>Makes each request report the edited tracked files, for a command whose context does not describe the checkout.</summary>
-    /// <remarks>In CI, only the pipeline's own steps change files. With a revision, the checkout is not what ships.</remarks>
+    /// <remarks>
+    /// In CI, only the pipeline's own steps change files. With a revision, the checkout is not what ships. Exempting the whole working
+    /// directory turns off its pin, which is no evidence that it has no edits.
+    /// </remarks>
     public static void ReportEdits(Session session, FileChoices choices)
     {
         if (session.Facts.Scope.Revision is null && !CiFacts.IsInCi(session.Environment))
@@ -59,7 +63,8 @@ internal sealed class SourceOptions
         {
             try
             {
-                return new TrackedContent(choices, session.Git).CountEdits();
+                var narrower = choices.Unpinned.Where(path => path == "" || !PinSet.IsIn(path, "."));
+                return new TrackedContent(choices with { Unpinned = [.. narrower] }, session.Git).CountEdits();
             }
             catch (CheckoutException unreadable)
             {

@@ -115,6 +115,8 @@ internal sealed class RunCommand(Session session)
         var (additions, pinned) = await DescribeAsync(parsed, line, facts?.Commit, cancellationToken);
         var request = await options.ReadAsync(parsed, session.Terminal, additions, cancellationToken);
         request = source.Apply(parsed, session, request);
+        if (pinned.Checkout is null)
+            SourceOptions.ReportEdits(session, pinned.Choices);
         var mayBeResumed = parsed.GetValue(key) is not null || parsed.GetValue(limit) is not null;
         if (mayBeResumed && CiFacts.IsInCi(session.Environment))
             request = RunnerChange.Allow(request, pinned, session.Terminal);

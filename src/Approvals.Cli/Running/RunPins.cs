@@ -37,6 +37,8 @@ internal sealed class RunPins
 
     public CommandFiles Files { get; }
 
+    public FileChoices Choices => choices;
+
     public CheckoutReport? Checkout => automatic.Checkouts.Report;
 
     /// <summary>Pins the files and the checkout.</summary>

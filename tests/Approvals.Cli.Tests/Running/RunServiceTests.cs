@@ -127,6 +127,22 @@ public sealed class RunServiceTests(RealService service) : IClassFixture<RealSer
         run.Error.ShouldContain("The checkout has uncommitted files.");
     }
 
+    [Theory]
+    [InlineData("echo fix > first.txt", "The checkout has uncommitted files.")]
+    [InlineData("echo broken > .git/index", "This request names no commit.")]
+    public async Task Unpinned_checkout_is_promoted_only_without_edits(string change, string reason)
+    {
+        WriteRelease(test: "echo tested");
+        await SucceedAsync($"{Staging} --no-pin . -- true && {Production} --no-pin . -- true");
+
+        var command = await scripts.RunAsync($"cd shop; {change}; {Production} --no-pin . -- true");
+        var workflow = await scripts.RunAsync("cd shop; approvals workflow run ../w.yaml --no-pin .");
+
+        (command.Exit, workflow.Exit).ShouldBe((ExitCodes.Rejected, ExitCodes.Rejected), command.Error + workflow.Error);
+        command.Error.ShouldContain(reason);
+        workflow.Error.ShouldContain(reason);
+    }
+
     [Fact]
     public async Task Request_names_no_commit_if_its_edits_cannot_be_counted()
     {
