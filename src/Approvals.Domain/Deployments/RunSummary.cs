@@ -47,7 +47,7 @@ public sealed record RunSummary
             Commit = run.Commit,
             Subject = SubjectOf(request),
             Ref = Masked(request?.Source?.Ref),
-            UncommittedCount = request?.UncommittedCount(),
+            UncommittedCount = run.UncommittedCount,
             StartedAt = approval?.StartedAt ?? run.At,
             Outcome = CommitRuns.OutcomeOf(run),
             Rollback = request?.IsRollback == true,

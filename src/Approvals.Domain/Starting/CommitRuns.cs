@@ -43,7 +43,7 @@ public sealed record CommitRuns(IReadOnlyList<string> Environments, IReadOnlyLis
         if (hasLocalEdits)
             return new Promotion(from, CommitOutcome.NeverRan);
 
-        var unedited = this with { Runs = [.. Runs.Where(IsUnedited)] };
+        var unedited = this with { Runs = [.. Runs.Where(run => !run.HasLocalEdits)] };
         var run = unedited.DecidingRunIn(from);
         var outcome = OutcomeOf(run);
         if (deployment is not null && HasSucceededAs(deployment))
@@ -59,12 +59,10 @@ public sealed record CommitRuns(IReadOnlyList<string> Environments, IReadOnlyLis
 
     /// <summary>True if the commit has succeeded in the group of this deployment, without local edits.</summary>
     internal bool HasSucceededAs(Deployment deployment) =>
-        Runs.Any(run => IsUnedited(run) && DeploymentOf(run) == deployment && OutcomeOf(run) == CommitOutcome.Succeeded);
+        Runs.Any(run => !run.HasLocalEdits && DeploymentOf(run) == deployment && OutcomeOf(run) == CommitOutcome.Succeeded);
 
     internal bool WasRolledBackAs(Deployment deployment) =>
         Runs.Any(run => DeploymentOf(run) == deployment && run.RolledBackAt is not null);
-
-    private static bool IsUnedited(GroupRun run) => !run.Approval!.Request.HasLocalEdits;
 
     private static Deployment DeploymentOf(GroupRun run) => run.Approval!.Request.Deployment!;
 }

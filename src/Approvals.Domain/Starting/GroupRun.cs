@@ -17,6 +17,12 @@ public sealed record GroupRun(GroupStart Place, RunState State, DateTimeOffset A
     /// <remarks>Only the runs in <see cref="CommitRuns"/> have it.</remarks>
     public DateTimeOffset? RolledBackAt { get; init; }
 
+    /// <summary>True if any request of the run had local edits. A later one may cover only the jobs that were left.</summary>
+    public bool HasLocalEdits { get; private init; }
+
+    /// <summary>The most uncommitted files that a request of the run reports; null if none says.</summary>
+    public int? UncommittedCount { get; private init; }
+
     /// <summary>Each run once, with its newest request.</summary>
     /// <param name="started">Started requests, newest first, each with its <see cref="Domain.Approval.Group"/>.</param>
     public static IReadOnlyList<GroupRun> DistinctOf(IReadOnlyList<Approval.Decided> started)
@@ -29,10 +35,10 @@ public sealed record GroupRun(GroupStart Place, RunState State, DateTimeOffset A
     /// <param name="started">The group's started requests. A run that has started several of them has failed if one has.</param>
     internal static GroupRun Of(Approval.Decided approval, StartGroup group, IEnumerable<Approval.Decided> started)
     {
-        var hasFailed = started.Any(other => other.HasFailed && RunKey.Of(other) == RunKey.Of(approval));
+        var requests = started.Where(other => RunKey.Of(other) == RunKey.Of(approval)).ToList();
         var state = approval switch
         {
-            _ when hasFailed => RunState.Failed,
+            _ when requests.Exists(other => other.HasFailed) => RunState.Failed,
             { Result.Outcome: ResultOutcome.Succeeded } => RunState.Live,
             _ when IsHeldBy(group, approval.Id) => RunState.Running,
             { LatestAttempt.AwaitsResult: true } => RunState.Released,
@@ -41,7 +47,11 @@ public sealed record GroupRun(GroupStart Place, RunState State, DateTimeOffset A
         };
         var redeemedAt = approval.Redemptions is [var first, ..] ? first.IssuedAt : approval.Decision.At;
         var at = approval.CurrentResult?.At ?? approval.StartedAt ?? redeemedAt;
-        return new GroupRun(GroupStart.Of(approval, run: ""), state, at, approval with { Group = group });
+        return new GroupRun(GroupStart.Of(approval, run: ""), state, at, approval with { Group = group })
+        {
+            HasLocalEdits = requests.Exists(other => other.Request.HasLocalEdits),
+            UncommittedCount = requests.Max(other => other.Request.UncommittedCount()),
+        };
     }
 
     /// <summary>Nothing shows that a lost run has failed, so no older run may be called live.</summary>

@@ -31,7 +31,7 @@ public static class EnvironmentNotices
         var wasRolledBack = outcome == CommitOutcome.Succeeded && run.RolledBackAt is not null;
         var namesInstance = there.Instance is not null && (outcome != CommitOutcome.Succeeded || wasRolledBack);
         var place = namesInstance ? $"{there.Environment} ({NoticeText.Line(there.Instance!, int.MaxValue)})" : there.Environment;
-        var uncommitted = run.Approval.Request.UncommittedCount() ?? 0;
+        var uncommitted = run.UncommittedCount ?? 0;
         var (verb, detail) = outcome switch
         {
             CommitOutcome.Succeeded when wasRolledBack => ("succeeded", ", but was then rolled back."),
