@@ -179,7 +179,7 @@ def sentence_of(comparison: Comparison) -> str:
     live = rf"{comparison.other[:7]}, which went live on {TIME}"
     added, removed = comparison.added, comparison.removed
     if comparison.relation == "same":
-        return rf"The files are unchanged from {live}\."
+        return rf"The committed files are unchanged from {live}\."
     if removed.total and added.total:
         return (rf"Does not contain {removed.text()} of {live}, "
                 rf"and adds {added.text()}\.")

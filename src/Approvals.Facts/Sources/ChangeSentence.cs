@@ -58,7 +58,7 @@ internal static class ChangeSentence
     {
         var (added, removed) = (comparison.Added, comparison.Removed);
         if (comparison.Relation == CommitRelation.Same)
-            return (approval.Request.UncommittedCount() > 0 ? "The commit has the same files as" : "The files are unchanged from", ".");
+            return ("The committed files are unchanged from", ".");
         var end = "." + CommitCounts.AboutPaths(comparison);
         if (removed.Count > 0)
             return ($"Does not contain {CommitCounts.Of(removed)} of", added.Count > 0 ? $", and adds {CommitCounts.Of(added)}{end}" : end);

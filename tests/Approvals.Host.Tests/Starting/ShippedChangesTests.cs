@@ -116,7 +116,7 @@ public sealed class ShippedChangesTests(RedeemTests.Nodes nodes) : IClassFixture
     }
 
     [Theory]
-    [InlineData("same", "The files are unchanged from c1c1c1c")]
+    [InlineData("same", "The committed files are unchanged from c1c1c1c")]
     [InlineData("ahead", "The files differ from c1c1c1c")]
     [InlineData("diverged", "The files differ from c1c1c1c")]
     public async Task Only_equal_trees_are_called_unchanged(string relation, string expected)
@@ -184,7 +184,7 @@ public sealed class ShippedChangesTests(RedeemTests.Nodes nodes) : IClassFixture
 
         var changes = await ChangesAsync(await AskAsync(Sources.Compared(1, 2)));
 
-        changes.Summary.ShouldStartWith("The files are unchanged from c1c1c1c");
+        changes.Summary.ShouldStartWith("The committed files are unchanged from c1c1c1c");
         changes.Warning.ShouldBeNull();
         changes.Notes.ShouldHaveSingleItem().ShouldStartWith("An earlier request for commit c2c2c2c");
     }
@@ -277,7 +277,7 @@ public sealed class ShippedChangesTests(RedeemTests.Nodes nodes) : IClassFixture
 
         var changes = await ChangesAsync((await nodes.One.PostAsync(Ci, "/api/approvals", body)).Expect(201).String("id"));
 
-        changes.Summary.ShouldMatch("^The commit has the same files as c1c1c1c.* The checkout has 1 uncommitted file.$");
+        changes.Summary.ShouldMatch("^The committed files are unchanged from c1c1c1c.* The checkout has 1 uncommitted file.$");
     }
 
     [Fact]
