@@ -32,6 +32,9 @@ internal sealed class RunProgress(Workflow workflow, string runId, WorkflowOptio
             _ when result.ErrorCode == ErrorCodes.Revoked => $"{Advice} with {options.AskAgainName}.",
             _ when result.ErrorCode is not null => null,
             { Outcome: ApprovalStatus.Rejected, Cause: DecisionCauses.Timeout } => $"{Advice}.",
+            // A resumed run skips the jobs that have succeeded, so they would not run with what the rule asks for.
+            { Outcome: ApprovalStatus.Rejected, Cause: DecisionCauses.Auto, ReasonCode: null } =>
+                $"To ask for another commit or other files, use a new journal file. Otherwise, resume the run with {options.AskAgainName}.",
             { Outcome: not ApprovalStatus.Approved, SupersededBy: null } => $"{Advice} with {options.AskAgainName}.",
             _ => null,
         };

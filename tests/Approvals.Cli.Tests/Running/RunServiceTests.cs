@@ -121,10 +121,11 @@ public sealed class RunServiceTests(RealService service) : IClassFixture<RealSer
     {
         WriteRelease(test: "echo fix | tee first.txt");
 
-        var run = await scripts.RunAsync("cd shop; approvals workflow run ../w.yaml");
+        var run = await scripts.RunAsync("cd shop; approvals workflow run ../w.yaml --journal ../run.jsonl");
 
         (run.Exit, File.Exists(scripts.Folder.PathOf("deployed"))).ShouldBe((ExitCodes.Rejected, false), run.Error);
         run.Error.ShouldContain("The checkout has uncommitted files.");
+        run.Error.ShouldContain("To ask for another commit or other files, use a new journal file.");
     }
 
     [Theory]
