@@ -145,27 +145,6 @@ public sealed class RunServiceTests(RealService service) : IClassFixture<RealSer
     }
 
     [Fact]
-    public async Task Resumed_workflow_keeps_the_edits_with_which_its_first_job_ran()
-    {
-        scripts.Folder.Write("w.yaml", $$"""
-            id: release
-            jobs:
-              - {id: staging, type: approval, config: {policy: staging, service: {{shop}} } }
-              - {id: deploy, type: step, dependencies: [staging], config: {run: echo deployed} }
-              - {id: check, type: step, dependencies: [deploy], config: {run: "[ $STOP = no ] || { kill $PPID; exec tail -f /dev/null; }"} }
-            """);
-        const string Workflow = "approvals workflow run ../w.yaml --journal ../run.jsonl";
-        await scripts.RunAsync($"cd shop; echo fix > first.txt; STOP=yes {Workflow}");
-        await SucceedAsync($"git checkout -q .; STOP=no {Workflow}");
-
-        var promoted = await scripts.RunAsync($"cd shop; {Production} -- true");
-        var overview = await scripts.RunAsync($"approvals deployments --service {shop}");
-
-        promoted.Error.ShouldContain("has run in staging only with uncommitted files");
-        overview.Output.ShouldContain("uncommitted");
-    }
-
-    [Fact]
     public async Task Request_names_no_commit_if_its_edits_cannot_be_counted()
     {
         await SucceedAsync($"{Staging} -- true");

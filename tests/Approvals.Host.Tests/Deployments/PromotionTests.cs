@@ -59,6 +59,21 @@ public abstract class PromotionTests(DeploymentServers servers)
     }
 
     [Fact]
+    public async Task Run_keeps_its_local_edits_if_it_asks_again_without_them()
+    {
+        foreach (var body in new[] { EditedCheckout(isInCi: false), shop.BodyOf(1) })
+        {
+            var id = await shop.ApproveAsync((await shop.SendAsync(Staging, body)).Expect(201));
+            (await shop.StartAsync(Staging, id, run: shop.Service)).Expect(200);
+            (await shop.ReportAsync(Staging, id, "succeeded")).Expect(200);
+        }
+
+        await ExpectRejectionAsync(1, "has run in staging only with uncommitted files");
+        (await servers.Two.GetAsync(Root, $"/api/deployments?service={shop.Service}")).Expect(200).Text
+            .ShouldContain("\"uncommittedCount\":1");
+    }
+
+    [Fact]
     public async Task Local_edits_are_not_promoted_with_their_commit_but_those_of_a_pipeline_are()
     {
         await SucceedAsync(Staging, EditedCheckout(isInCi: true));
