@@ -113,6 +113,27 @@ public sealed class WorkflowResultTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Approval_that_is_renewed_for_the_next_stage_keeps_the_result_of_its_own_stage()
+    {
+        jobs["migrate"] = () =>
+        {
+            service.ApproveUntil(asked[0], DateTimeOffset.UnixEpoch);
+            return JobResult.Success();
+        };
+        jobs["deploy"] = () => JobResult.Failure("It failed.");
+        var running = RunAsync(
+        [
+            Gate("test"), Work("staging", "test"), Gate("release", "staging"), Work("migrate", "release"), Work("deploy", "migrate"),
+        ]);
+        await DecideAsync();
+        var release = await DecideAsync();
+        var renewed = await DecideAsync();
+        await running;
+        ReportsFor(renewed).ShouldBe(["succeeded: Jobs that succeeded: staging."]);
+        ReportsFor(release).ShouldBe(["failed: Jobs that failed: deploy. Jobs that succeeded: migrate."]);
+    }
+
+    [Fact]
     public async Task Interrupted_run_reports_nothing_and_the_resumed_run_includes_its_jobs()
     {
         using var crash = new CancellationTokenSource();

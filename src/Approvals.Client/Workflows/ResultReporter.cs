@@ -12,6 +12,9 @@ internal sealed class ResultReporter(
 {
     private readonly ConcurrentDictionary<Guid, StartedRequest> requests = new();
 
+    /// <summary>The result of each approval job whose covered jobs have all succeeded.</summary>
+    private readonly ConcurrentDictionary<string, ResultReport> successes = new(StringComparer.Ordinal);
+
     public StartedRequest RequestOf(Job approvalJob, Guid id) => requests.GetOrAdd(id, _ => Track(approvalJob, id));
 
     /// <summary>True if this run, or an earlier process of it, may have started the request.</summary>
@@ -41,6 +44,8 @@ internal sealed class ResultReporter(
 
         if (isInterrupted && !statuses.ContainsValue(JobStatus.Failed))
             return;
+        if (ApprovalResults.ReportOf([.. statuses.Keys], statuses) is { Outcome: ResultOutcome.Succeeded } success)
+            successes[approvalJob.Id] = success;
         foreach (var (id, report) in results.ReportsOf(approvalJob.Id, statuses).Where(one => !interrupted.Contains(one.Request)))
             RequestOf(approvalJob, id).Report(report);
     }
@@ -54,7 +59,7 @@ internal sealed class ResultReporter(
     private StartedRequest Track(Job approvalJob, Guid id)
     {
         var holdsGroup = ApprovalConfig.NamesGroup(approvalJob.Config);
-        return new StartedRequest(holdsGroup, SendAsync);
+        return new StartedRequest(holdsGroup, SendAsync, () => successes.GetValueOrDefault(approvalJob.Id));
 
         Task SendAsync(ResultReport report, bool isUncertain)
         {

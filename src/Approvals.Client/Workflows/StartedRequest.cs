@@ -7,7 +7,8 @@ namespace Approvals.Client.Workflows;
 /// it. So the result of such a request is sent only while no job uses it, and is sent again after a later job.
 /// </summary>
 /// <param name="send">Never throws. Its second argument is true if the result applies only to a start whose response was lost.</param>
-internal sealed class StartedRequest(bool holdsGroup, Func<ResultReport, bool, Task> send)
+/// <param name="findSuccess">Returns the result of the covered jobs if all have succeeded, under any request; otherwise null.</param>
+internal sealed class StartedRequest(bool holdsGroup, Func<ResultReport, bool, Task> send, Func<ResultReport?> findSuccess)
 {
     private static readonly ResultReport Unused = new(ResultOutcome.Failed, Message: "The job did not run.");
 
@@ -90,6 +91,8 @@ internal sealed class StartedRequest(bool holdsGroup, Func<ResultReport, bool, T
     {
         lock (gate)
         {
+            // An approval that is renewed for a later stage must not get that stage's failure.
+            report ??= findSuccess();
             if (isInterrupted && holdsGroup)
                 report ??= new ResultReport(ResultOutcome.Failed, Message: "The run was interrupted.");
             if (!isInterrupted)
