@@ -128,6 +128,8 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
         // Without a concurrency value, nothing else tells staging from production.
         if (RunIdentity.HasCommand(approval.Request) && approval.Request.Target is null)
             detail += " Environment variables, which can select another target, are not compared.";
+        if (approval.Request.UncommittedCount() > 0)
+            detail += " The uncommitted files may have changed since then.";
         return new RequestNotice($"{subject} {verb}") { At = RunTimeOf(last), Detail = detail, Related = last.Id };
     }
 
@@ -183,7 +185,7 @@ public sealed class RequestNotices(Approval approval, IReadOnlyList<Approval> re
     private string SubjectOfRun(Approval earlier)
     {
         if (IsSameAction(earlier))
-            return earlier.Request.Title == approval.Request.Title ? "This" : "The same command";
+            return earlier.Request.Title != approval.Request.Title || approval.Request.UncommittedCount() > 0 ? "The same command" : "This";
         return earlier.Id == Predecessor?.Id ? "The previous request of this run" : "The same SQL";
     }
 

@@ -23,6 +23,18 @@ public sealed partial class ApproveConformanceTests
     }
 
     [Fact]
+    public async Task Repeat_with_uncommitted_files_is_not_called_the_same_content()
+    {
+        var checkout = new { commit = "1234567", uncommitted = (string[])["app.py"], uncommittedCount = 1, exempt = Array.Empty<string>() };
+        var context = new { command = (string[])["make", "deploy"], workingDirectory = "/srv/shop", checkout };
+        await RunAsync(await AskAsync("edited", context), "succeeded");
+
+        var id = await AskAsync("edited", context);
+
+        await ShouldShowAsync(id, "The same command already ran on", "The uncommitted files may have changed since then.");
+    }
+
+    [Fact]
     public async Task Same_SQL_is_recognized_at_another_commit()
     {
         await RunAsync(await AskAsync("moved", SqlRun(OneRow)), "failed");
