@@ -49,12 +49,12 @@ internal sealed class SourceOptions
         return IsRollback(parsed) ? request with { Rollback = true } : request;
     }
 
-    /// <summary>Makes each request report the edited tracked files, for a command whose context does not describe the checkout.</summary>
+    /// <summary>Makes each request report the uncommitted files, for a command whose context does not describe the checkout.</summary>
     /// <remarks>
     /// In CI, only the pipeline's own steps change files. With a revision, the checkout is not what ships. Exempting the whole working
     /// directory turns off its pin, which is no evidence that it has no edits.
     /// </remarks>
-    public static void ReportEdits(Session session, FileChoices choices)
+    public static void ReportEdits(Session session, FileChoices choices, bool withUntracked = false)
     {
         if (session.Facts.Scope.Revision is null && !CiFacts.IsInCi(session.Environment))
             session.Facts.CountEdits = Count;
@@ -64,7 +64,7 @@ internal sealed class SourceOptions
             try
             {
                 var narrower = choices.Unpinned.Where(path => path == "" || !PinSet.IsIn(path, "."));
-                return new TrackedContent(choices with { Unpinned = [.. narrower] }, session.Git).CountEdits();
+                return new TrackedContent(choices with { Unpinned = [.. narrower] }, session.Git).CountEdits(withUntracked);
             }
             catch (CheckoutException unreadable)
             {

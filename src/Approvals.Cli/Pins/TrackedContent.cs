@@ -22,7 +22,7 @@ internal sealed class TrackedContent(FileChoices choices, Git git)
             return tree;
         try
         {
-            return $"{tree} {JsonSerializer.Serialize(ReadEdits(), WorkflowJson.Default.DictionaryStringString)}";
+            return $"{tree} {JsonSerializer.Serialize(ReadEdits(withUntracked: false), WorkflowJson.Default.DictionaryStringString)}";
         }
         catch (CheckoutException)
         {
@@ -33,7 +33,7 @@ internal sealed class TrackedContent(FileChoices choices, Git git)
 
     /// <summary>Counts the pinned files that differ from the commit.</summary>
     /// <exception cref="CheckoutException">Git has failed, or has taken too long.</exception>
-    public int CountEdits() => ReadEdits().Count;
+    public int CountEdits(bool withUntracked) => ReadEdits(withUntracked).Count;
 
     /// <summary>Names the files whose content differs. Committing an edit is no difference.</summary>
     /// <param name="later">The latest result of <see cref="Read"/>.</param>
@@ -52,10 +52,10 @@ internal sealed class TrackedContent(FileChoices choices, Git git)
         ? (tree, JsonSerializer.Deserialize(edits, WorkflowJson.Default.DictionaryStringString))
         : (text, null);
 
-    private Dictionary<string, string> ReadEdits()
+    private Dictionary<string, string> ReadEdits(bool withUntracked)
     {
         var checkouts = new CheckoutPins(choices, git);
-        checkouts.Pin([], withUntracked: false, ciCommit: null, CancellationToken.None);
+        checkouts.Pin([], withUntracked, ciCommit: null, CancellationToken.None);
         return checkouts.All.SelectMany(checkout => checkout.Files)
             .Where(file => FileKinds.ExemptionOf(file.Key, option: "") != FileKinds.Database)
             .ToDictionary(file => PinSet.KeyOf(file.Key), file => file.Value, StringComparer.Ordinal);

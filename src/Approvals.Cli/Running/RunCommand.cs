@@ -116,7 +116,7 @@ internal sealed class RunCommand(Session session)
         var request = await options.ReadAsync(parsed, session.Terminal, additions, cancellationToken);
         request = source.Apply(parsed, session, request);
         if (pinned.Checkout is null)
-            SourceOptions.ReportEdits(session, pinned.Choices);
+            SourceOptions.ReportEdits(session, pinned.Choices, withUntracked: true);
         var mayBeResumed = parsed.GetValue(key) is not null || parsed.GetValue(limit) is not null;
         if (mayBeResumed && CiFacts.IsInCi(session.Environment))
             request = RunnerChange.Allow(request, pinned, session.Terminal);

@@ -145,6 +145,17 @@ public sealed class RunServiceTests(RealService service) : IClassFixture<RealSer
     }
 
     [Fact]
+    public async Task Untracked_file_is_not_promoted_if_only_its_directory_is_pinned()
+    {
+        await SucceedAsync($"{Staging} -- true");
+
+        var run = await scripts.RunAsync($"cd shop; mkdir sql; echo 'SELECT 1' > sql/new.sql; {Production} --no-pin . --pin sql -- true");
+
+        run.Exit.ShouldBe(ExitCodes.Rejected, run.Error);
+        run.Error.ShouldContain("The checkout has uncommitted files.");
+    }
+
+    [Fact]
     public async Task Request_names_no_commit_if_its_edits_cannot_be_counted()
     {
         await SucceedAsync($"{Staging} -- true");
