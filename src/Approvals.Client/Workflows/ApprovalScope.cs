@@ -5,8 +5,8 @@ namespace Approvals.Client.Workflows;
 /// <param name="Commands">The commands that the approval covers.</param>
 internal sealed record ApprovalScope(string Collector, CoveredCommands Commands)
 {
-    /// <summary>A value that approvers do not know and that a resumed run has again: the collector of a journal file, or else the token.</summary>
-    public required string Secret { get; init; }
+    /// <summary>A value that approvers do not know and that a resumed run has again: <see cref="RunJournal.Secret"/>, or else the token.</summary>
+    public required string? Secret { get; init; }
 
     /// <summary>True if the orchestrator collects the approval before a job. Otherwise the handler collects it immediately.</summary>
     public bool IsCollectedLater { get; init; }

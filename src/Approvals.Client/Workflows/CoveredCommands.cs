@@ -85,11 +85,11 @@ internal sealed record CoveredCommands
     /// <summary>Puts the commands first, so that no Markdown in the description can hide them.</summary>
     /// <param name="key">The idempotency key, which salts the fingerprint of the files.</param>
     /// <param name="secret">Keys the hashes if they cover unshown content, so that a reader cannot test guesses of it.</param>
-    public string? AddTo(string? description, string key, string secret)
+    public string? AddTo(string? description, string key, string? secret)
     {
         if (entries.Count == 0 && finished.Count == 0)
             return description;
-        var sentHash = hasUnshownContent ? KeyedHashOf(maskedHash, secret) : maskedHash;
+        var sentHash = hasUnshownContent && secret is not null ? KeyedHashOf(maskedHash, secret) : maskedHash;
         var length = 0;
         var shown = entries.TakeWhile(entry => (length += entry.Length) <= MaxLength).ToList();
         string?[] parts =

@@ -119,7 +119,7 @@ internal sealed class HandlerCalls(
             run.Report($"changed during this run: {CoveredCommands.NamesOf(commands.ChangedFiles)}");
         var scope = new ApprovalScope(journal.Collector, commands)
         {
-            Secret = journal.HasFile ? journal.Collector : DigestKey.Of(handler.MaskKey),
+            Secret = journal.HasFile ? journal.Secret : DigestKey.Of(handler.MaskKey),
             // A wrapper may act on the approval itself.
             IsCollectedLater = gates.IsDirect(job) && GatesJobs(job),
             EarlierGates = GatesBefore(job),

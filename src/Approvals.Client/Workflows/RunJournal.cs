@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
@@ -31,6 +32,9 @@ internal sealed class RunJournal : IDisposable
 
     /// <summary>The key with which the run collects its approvals. Only a process that has the same journal can use them again.</summary>
     public string Collector { get; private init; } = Guid.NewGuid().ToString("N");
+
+    /// <summary>Keys the run's fingerprints. Null in a journal from before 0.8.0, whose requests must keep theirs.</summary>
+    public string? Secret { get; private init; } = RandomNumberGenerator.GetHexString(64);
 
     /// <summary>False if this process has generated the run's ID, so that no earlier process can have used it.</summary>
     public bool MayBeResumed { get; }
@@ -117,7 +121,7 @@ internal sealed class RunJournal : IDisposable
             // The run id is on the disk before the first job starts, because the approvals are asked for under it.
             var started = new RunJournal(opened, runId);
             var header = new RunRecord(workflow.Id, started.RunId, WorkflowHash.OfText(workflow), WorkflowHash.OfDefinition(workflow));
-            header = header with { Collector = started.Collector, Untimed = WorkflowHash.WithoutTimes(workflow) };
+            header = header with { Collector = started.Collector, Secret = started.Secret, Untimed = WorkflowHash.WithoutTimes(workflow) };
             started.Write(header, WorkflowJson.Default.RunRecord);
             return started;
         }
@@ -132,6 +136,7 @@ internal sealed class RunJournal : IDisposable
         var journal = new RunJournal(opened, run.Run)
         {
             Collector = run.Collector ?? $"journal-{run.Jobs}",
+            Secret = run.Secret,
             IsOfEarlierVersion = run.Collector is null,
         };
         foreach (var line in lines.Skip(1))
