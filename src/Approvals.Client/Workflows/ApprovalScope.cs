@@ -5,7 +5,7 @@ namespace Approvals.Client.Workflows;
 /// <param name="Commands">The commands that the approval covers.</param>
 internal sealed record ApprovalScope(string Collector, CoveredCommands Commands)
 {
-    /// <summary>A value that approvers do not know and that a resumed run has again: <see cref="RunJournal.Secret"/>, or else the token.</summary>
+    /// <summary>Keys the fingerprint: <see cref="RunJournal.Secret"/> if the journal has a file, and otherwise the token.</summary>
     public required string? Secret { get; init; }
 
     /// <summary>True if the orchestrator collects the approval before a job. Otherwise the handler collects it immediately.</summary>
