@@ -85,6 +85,7 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
     private readonly RefusingGauge backgroundGauge;
     private readonly PostgresPool recorder;
     private volatile bool isBackgroundFailing;
+    private volatile bool hasWrittenInBackground;
 
     /// <remarks>The pools are small, because a server accepts 100 connections by default, and several nodes share them.</remarks>
     [SetsRequiredMembers]
@@ -122,6 +123,7 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
             afterWrite: async () =>
             {
                 isBackgroundFailing = false;
+                hasWrittenInBackground = true;
                 await Task.WhenAll(writes.RecordAnswerAsync(), checks.RecordAnswerAsync(), reads.RecordAnswerAsync());
                 if (!writes.IsOpen && !checks.IsOpen && !reads.IsOpen)
                     outage.End(log);
@@ -146,7 +148,14 @@ internal sealed class PostgresDatabase : SqlDatabase, IAsyncDisposable
         unlimited.Pooling = false;
         unlimited.CommandTimeout = 0;
         Migrations = Open(unlimited, NoLimits, rewinds: Rewinds);
-        Unlimited = new PostgresPool(Migrations) { Commits = Commits };
+        Unlimited = new PostgresPool(Migrations) { OnOutage = BeginOutageOfRunningNode, Commits = Commits };
+
+        // Before a node runs, this pool serves its migrations and commands, which report their own failures.
+        void BeginOutageOfRunningNode(Exception? failure)
+        {
+            if (hasWrittenInBackground)
+                BeginOutage(failure);
+        }
     }
 
     public TimeProvider Time { get; }

@@ -4,6 +4,7 @@ using Approvals.Application;
 using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Domain;
+using Approvals.Storage.Postgres;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -36,6 +37,27 @@ public sealed class PostgresOutageTests(PostgresFixture fixture) : IClassFixture
     }
 
     public async Task DisposeAsync() => await database.DisposeAsync();
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Call_without_a_time_limit_begins_an_outage_only_on_a_running_node(bool isRunning)
+    {
+        var outage = new DatabaseOutage();
+        await using var own = new PostgresDatabase(database.ConnectionString, TimeProvider.System, outage: outage);
+        if (isRunning)
+            await own.Background.ExecuteAsync("SELECT 1", null, default);
+        await Server.StopAsync();
+        try
+        {
+            var failure = await Should.ThrowAsync<JournalUnavailableException>(() => own.Unlimited.ExecuteAsync("SELECT 1", null, default));
+            outage.Explains(failure, reason: null).ShouldBe(isRunning);
+        }
+        finally
+        {
+            await Server.StartAsync();
+        }
+    }
 
     [Fact]
     public async Task Hanging_server_fails_calls_after_a_timeout_then_at_once_and_works_again_when_it_continues()
