@@ -16,7 +16,9 @@ internal static class ChangeSentence
         var sentence = AboutCommits(approval, change);
         if (sentence is null || approval.Request.UncommittedCount() is not (> 0 and var uncommitted))
             return sentence;
-        // Git compares commits, and the command runs in the checkout.
+        // A command's context lists these files itself, so they are repeated only beside the word "unchanged".
+        if (approval.Request.Source?.UncommittedCount is null && change.Comparison?.Relation != CommitRelation.Same)
+            return sentence;
         return sentence with { Detail = $"{sentence.Detail} The checkout has {Quantity.Of(uncommitted, "uncommitted file")}." };
     }
 
