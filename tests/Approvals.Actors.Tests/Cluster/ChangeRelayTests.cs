@@ -9,7 +9,7 @@ using Approvals.Application.Cluster;
 using Approvals.Domain;
 using Approvals.Testing;
 
-namespace Approvals.Actors.Tests.ClusterMembership;
+namespace Approvals.Actors.Tests.Cluster;
 
 public sealed class ChangeRelayTests : ClusterTest
 {

@@ -5,7 +5,7 @@ using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 
-namespace Approvals.Actors.Tests.ClusterMembership;
+namespace Approvals.Actors.Tests.Cluster;
 
 /// <summary>A new database on a real PostgreSQL server, with the schema in place, for the nodes of one cluster.</summary>
 internal sealed class ClusterDatabase

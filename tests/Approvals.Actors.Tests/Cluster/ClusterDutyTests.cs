@@ -3,7 +3,7 @@ using Approvals.Actors.Tests.Support;
 using Approvals.Application.Cluster;
 using Approvals.Testing;
 
-namespace Approvals.Actors.Tests.ClusterMembership;
+namespace Approvals.Actors.Tests.Cluster;
 
 public sealed class ClusterDutyTests : ClusterTest
 {

@@ -16,7 +16,7 @@ using AkkaCluster = Akka.Cluster.Cluster;
 using Member = Akka.Cluster.Member;
 using Node = Approvals.Actors.Cluster.Node;
 
-namespace Approvals.Actors.Tests.ClusterMembership;
+namespace Approvals.Actors.Tests.Cluster;
 
 /// <summary>
 /// A node that would be a process of its own in production: a host with its own actor system, on the same machine and database as the other nodes.

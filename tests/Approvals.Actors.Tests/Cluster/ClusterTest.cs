@@ -2,7 +2,7 @@ using Approvals.Actors.Cluster;
 using Approvals.Actors.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Actors.Tests.ClusterMembership;
+namespace Approvals.Actors.Tests.Cluster;
 
 /// <summary>Base of tests with several real actor systems in this process, which are the members of one cluster over one real database.</summary>
 [Trait("Tier", "System")]

@@ -1,7 +1,7 @@
 using Approvals.Actors.Cluster;
 using Approvals.Application.Cluster;
 
-namespace Approvals.Actors.Tests.ClusterMembership;
+namespace Approvals.Actors.Tests.Cluster;
 
 public sealed class ConfigurationTests
 {

@@ -3,7 +3,7 @@ using Approvals.Application.Cluster;
 using Approvals.Domain;
 using Approvals.Testing;
 
-namespace Approvals.Actors.Tests.ClusterMembership;
+namespace Approvals.Actors.Tests.Cluster;
 
 /// <summary>One node loses its database, but still reaches the other node and keeps its shards.</summary>
 public sealed class DatabasePartitionTests : ClusterTest

@@ -1,4 +1,4 @@
-namespace Approvals.Actors.Tests.ClusterMembership;
+namespace Approvals.Actors.Tests.Cluster;
 
 /// <summary>
 /// One or two nodes die at once. Second deaths and partitions have classes of their own, because the tests of one class run one after the other, and

@@ -1,7 +1,7 @@
 using Approvals.Actors.Cluster;
 using Approvals.Testing;
 
-namespace Approvals.Actors.Tests.ClusterMembership;
+namespace Approvals.Actors.Tests.Cluster;
 
 public sealed class DiscoveryTests : ClusterTest
 {

@@ -7,7 +7,7 @@ using Approvals.Testing;
 using Microsoft.Extensions.Time.Testing;
 using AkkaCluster = Akka.Cluster.Cluster;
 
-namespace Approvals.Actors.Tests.ClusterMembership;
+namespace Approvals.Actors.Tests.Cluster;
 
 /// <summary>Runs <see cref="MemberWatch"/> in a cluster of one real node.</summary>
 [Trait("Tier", "System")]

@@ -6,7 +6,7 @@ using Approvals.Application.Cluster;
 using Approvals.Domain;
 using Approvals.Testing;
 
-namespace Approvals.Actors.Tests.ClusterMembership;
+namespace Approvals.Actors.Tests.Cluster;
 
 /// <summary>The reasons for which a node ends itself, and how a node leaves the cluster in order.</summary>
 public sealed class NodeEndTests : ClusterTest

@@ -1,4 +1,4 @@
-namespace Approvals.Actors.Tests.ClusterMembership;
+namespace Approvals.Actors.Tests.Cluster;
 
 /// <summary>No node reaches another one, but all reach the database.</summary>
 public sealed class PartitionTests : ClusterTest

@@ -2,7 +2,7 @@ using Approvals.Actors.Cluster;
 using Approvals.Actors.Tests.Support;
 using Microsoft.Extensions.Hosting;
 
-namespace Approvals.Actors.Tests.ClusterMembership;
+namespace Approvals.Actors.Tests.Cluster;
 
 [Trait("Tier", "System")]
 public sealed class ProcessExitTests

@@ -4,7 +4,7 @@ using Akka.Remote;
 using Approvals.Actors.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Actors.Tests.ClusterMembership;
+namespace Approvals.Actors.Tests.Cluster;
 
 /// <summary>Each node has a database of its own, so that only the test makes them connect.</summary>
 public sealed class ReconnectionTests : ClusterTest

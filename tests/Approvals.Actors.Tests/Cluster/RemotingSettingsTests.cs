@@ -1,6 +1,6 @@
 using Approvals.Actors.Cluster;
 
-namespace Approvals.Actors.Tests.ClusterMembership;
+namespace Approvals.Actors.Tests.Cluster;
 
 public sealed class RemotingSettingsTests : IDisposable
 {

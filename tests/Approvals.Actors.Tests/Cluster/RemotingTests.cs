@@ -1,6 +1,6 @@
 using Approvals.Actors.Tests.Support;
 
-namespace Approvals.Actors.Tests.ClusterMembership;
+namespace Approvals.Actors.Tests.Cluster;
 
 public sealed class RemotingTests : ClusterTest, IDisposable
 {

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace Approvals.Actors.Tests.ClusterMembership;
+namespace Approvals.Actors.Tests.Cluster;
 
 /// <summary>A second node dies after the first.</summary>
 public sealed class SecondDeathTests : ClusterTest

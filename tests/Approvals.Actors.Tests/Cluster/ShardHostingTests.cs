@@ -7,7 +7,7 @@ using Approvals.Domain;
 using Approvals.Domain.Json;
 using Approvals.Testing;
 
-namespace Approvals.Actors.Tests.ClusterMembership;
+namespace Approvals.Actors.Tests.Cluster;
 
 /// <summary>Every shard has exactly one host, and commands are answered also while a shard has none.</summary>
 public sealed class ShardHostingTests : ClusterTest

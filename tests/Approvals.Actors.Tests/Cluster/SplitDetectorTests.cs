@@ -2,7 +2,7 @@ using Approvals.Actors.Cluster;
 using Approvals.Application.Cluster;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Approvals.Actors.Tests.ClusterMembership;
+namespace Approvals.Actors.Tests.Cluster;
 
 public sealed class SplitDetectorTests
 {

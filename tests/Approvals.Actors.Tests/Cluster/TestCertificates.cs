@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Approvals.Actors.Cluster;
 
-namespace Approvals.Actors.Tests.ClusterMembership;
+namespace Approvals.Actors.Tests.Cluster;
 
 /// <summary>Writes certificate authorities and node certificates to a temporary directory.</summary>
 internal sealed class TestCertificates : IDisposable

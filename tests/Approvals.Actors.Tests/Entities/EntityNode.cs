@@ -1,7 +1,7 @@
 using Akka.Actor;
 using Approvals.Actors.Entities;
 using Approvals.Actors.Gateway;
-using Approvals.Actors.Tests.ClusterMembership;
+using Approvals.Actors.Tests.Cluster;
 using Approvals.Application;
 using Approvals.Application.Journal;
 using Approvals.Domain;
@@ -12,7 +12,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using ClusterNode = Approvals.Actors.Cluster.Node;
 
-namespace Approvals.Actors.Tests.Neighbours;
+namespace Approvals.Actors.Tests.Entities;
 
 /// <summary>A node without a cluster over a real database. Its entities do not expect that another node writes to the same approvals.</summary>
 internal sealed class EntityNode : IAsyncDisposable

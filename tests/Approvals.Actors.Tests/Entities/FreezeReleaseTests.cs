@@ -1,4 +1,4 @@
-using Approvals.Actors.Tests.ClusterMembership;
+using Approvals.Actors.Tests.Cluster;
 using Approvals.Application.Holds;
 using Approvals.Application.Journal;
 using Approvals.Domain;
@@ -10,7 +10,7 @@ using Approvals.Storage;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Actors.Tests.Neighbours;
+namespace Approvals.Actors.Tests.Entities;
 
 /// <summary>The freezes are written by separate storage services, so the nodes receive no signal.</summary>
 [Trait("Needs", "PostgreSQL")]

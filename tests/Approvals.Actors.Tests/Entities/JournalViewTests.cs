@@ -6,7 +6,7 @@ using Akka.Persistence.Sql;
 using Akka.Persistence.Sql.Query;
 using Akka.Serialization;
 using Akka.Streams;
-using Approvals.Actors.Tests.ClusterMembership;
+using Approvals.Actors.Tests.Cluster;
 using Approvals.Actors.Tests.Support;
 using Approvals.Application.Audit;
 using Approvals.Application.Journal;
@@ -14,7 +14,7 @@ using Approvals.Storage;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Actors.Tests.Neighbours;
+namespace Approvals.Actors.Tests.Entities;
 
 /// <summary>Other programs read the journal through the view <c>akka_journal</c>, with the read journal of Akka.Persistence.Sql.</summary>
 /// <remarks>That library has a 5 s real-time timeout, which a paused machine exceeds.</remarks>

@@ -8,7 +8,7 @@ using Approvals.Testing;
 using Microsoft.Extensions.Time.Testing;
 using Xunit.Abstractions;
 
-namespace Approvals.Actors.Tests.Voting;
+namespace Approvals.Actors.Tests.Entities;
 
 /// <summary>The deciding vote and the timeout arrive on two nodes while the clocks of both nodes and of the database pass the deadline.</summary>
 [Trait("Kind", "Property")]

@@ -1,8 +1,8 @@
-using Approvals.Actors.Tests.ClusterMembership;
+using Approvals.Actors.Tests.Cluster;
 using Approvals.Application.Journal;
 using Approvals.Testing;
 
-namespace Approvals.Actors.Tests.Neighbours;
+namespace Approvals.Actors.Tests.Entities;
 
 /// <summary>Another program holds a lock for longer than the service's lock timeout, which passes in real time.</summary>
 [Trait("Tier", "System")]

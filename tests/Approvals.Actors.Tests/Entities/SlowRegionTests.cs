@@ -4,12 +4,12 @@ using Approvals.Actors.Cluster;
 using Approvals.Actors.Entities;
 using Approvals.Actors.Gateway;
 using Approvals.Actors.Messages;
-using Approvals.Actors.Tests.ClusterMembership;
+using Approvals.Actors.Tests.Cluster;
 using Approvals.Actors.Tests.Support;
 using Approvals.Domain;
 using Approvals.Testing;
 
-namespace Approvals.Actors.Tests.Neighbours;
+namespace Approvals.Actors.Tests.Entities;
 
 /// <summary>A command that reaches the shard some seconds late, while a stand-in executes it. Both are real entities over a real database.</summary>
 [Trait("Tier", "System")]

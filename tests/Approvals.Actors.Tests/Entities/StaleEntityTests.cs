@@ -1,8 +1,8 @@
-using Approvals.Actors.Tests.ClusterMembership;
+using Approvals.Actors.Tests.Cluster;
 using Approvals.Application.Gateway;
 using Approvals.Testing;
 
-namespace Approvals.Actors.Tests.Neighbours;
+namespace Approvals.Actors.Tests.Entities;
 
 /// <summary>A problem of one entity does not affect the entities whose events are committed in the same batch.</summary>
 [Trait("Needs", "PostgreSQL")]

@@ -1,6 +1,6 @@
 using Approvals.Cli.Tests.Support;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Commands;
 
 /// <summary>The printed script in a real bash, called as bash calls it when somebody presses Tab.</summary>
 public sealed class CompletionTests

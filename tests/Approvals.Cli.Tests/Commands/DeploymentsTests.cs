@@ -3,7 +3,7 @@ using System.Text.Json;
 using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Commands;
 
 /// <summary><c>approvals deployments</c> against the real server.</summary>
 [Trait("Tier", "Exhaustive")]

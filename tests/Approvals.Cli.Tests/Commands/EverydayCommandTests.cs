@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Commands;
 
 /// <summary><c>status</c>, <c>comment</c>, <c>show --web</c>, lists and the log of <c>run</c>.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -1,7 +1,7 @@
 using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Commands;
 
 [Trait("Tier", "Exhaustive")]
 public sealed class EveryonePolicyTests(RealService service) : IClassFixture<RealService>

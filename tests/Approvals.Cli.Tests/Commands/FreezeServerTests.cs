@@ -2,7 +2,7 @@ using System.Text.Json;
 using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Commands;
 
 [Trait("Tier", "System")]
 public sealed class FreezeServerTests(RealService service) : IClassFixture<RealService>

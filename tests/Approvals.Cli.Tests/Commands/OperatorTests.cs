@@ -4,7 +4,7 @@ using System.Text;
 using System.Text.Json;
 using Approvals.Cli.Tests.Support;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Commands;
 
 public sealed class OperatorTests
 {

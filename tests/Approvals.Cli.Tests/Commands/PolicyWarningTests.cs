@@ -2,7 +2,7 @@ using System.Text.Json;
 using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Commands;
 
 [Trait("Tier", "Exhaustive")]
 public sealed class PolicyWarningTests(RealService service) : IClassFixture<RealService>

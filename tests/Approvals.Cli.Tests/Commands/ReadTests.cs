@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Approvals.Cli.Tests.Support;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Commands;
 
 /// <summary>Commands that only read, and how results and errors are printed.</summary>
 public sealed class ReadTests
@@ -268,7 +268,7 @@ public sealed class ReadTests
         using var http = new HttpClient(new FakeService()) { BaseAddress = new Uri("http://elsewhere:1234/") };
         var client = new Client.ApprovalsClient(http, new Client.ApprovalsClientOptions { MaxAttempts = 1 });
         var failure = await Should.ThrowAsync<Client.ApprovalsException>(() => client.GetAsync(Guid.Empty));
-        Errors.ErrorText.Of(failure, new Errors.ErrorContext(http.BaseAddress))
+        Cli.Errors.ErrorText.Of(failure, new Cli.Errors.ErrorContext(http.BaseAddress))
             .ShouldBe("Cannot reach http://elsewhere:1234/: Connection refused (elsewhere:1234). "
                 + "Set APPROVALS_URL or --url to the URL of a running server.");
     }

@@ -2,7 +2,7 @@ using System.Net;
 using Approvals.Cli.Tests.Support;
 using Approvals.Client.Tests.Support;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Commands;
 
 public sealed class ReceiptTests : IDisposable
 {

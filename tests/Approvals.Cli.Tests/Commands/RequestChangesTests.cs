@@ -8,7 +8,7 @@ using Approvals.Client;
 using Approvals.Client.Contracts;
 using Approvals.Testing;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Commands;
 
 /// <summary>Requests for changes and comments reach jobs, programs and agents from the real server.</summary>
 [Trait("Tier", "System")]

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Commands;
 
 /// <summary><c>--description-file</c> and <c>--context KEY=@FILE</c>.</summary>
 public sealed class RequestFileInputTests : IDisposable

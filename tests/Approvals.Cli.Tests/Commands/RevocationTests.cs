@@ -5,7 +5,7 @@ using Approvals.Client;
 using Approvals.Client.Contracts;
 using Approvals.Testing;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Commands;
 
 /// <summary>What the commands do with revoked and expired approvals, against the real server.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Commands;
 
 /// <summary>Dry runs, replays and revocations against the real server.</summary>
 [Trait("Tier", "System")]

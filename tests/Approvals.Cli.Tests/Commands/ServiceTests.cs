@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Commands;
 
 /// <summary>The tool as it is installed, in a real shell, against the real service.</summary>
 [Trait("Tier", "System")]

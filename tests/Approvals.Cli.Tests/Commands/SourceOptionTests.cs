@@ -1,7 +1,7 @@
 using System.Net;
 using Approvals.Cli.Tests.Support;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Commands;
 
 /// <summary>The options that say what a deployment ships. The tests run outside any checkout.</summary>
 public sealed class SourceOptionTests

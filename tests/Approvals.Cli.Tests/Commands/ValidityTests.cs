@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Approvals.Cli.Tests.Support;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Commands;
 
 /// <summary>Approvals that expire, are replaced or are exchanged for a token.</summary>
 public sealed class ValidityTests

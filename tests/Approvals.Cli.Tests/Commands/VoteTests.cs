@@ -1,6 +1,6 @@
 using Approvals.Cli.Tests.Support;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Commands;
 
 public sealed class VoteTests
 {

@@ -1,7 +1,7 @@
 using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Commands;
 
 [Trait("Tier", "System")]
 public sealed class VotingDeadlineTests(RealService service) : IClassFixture<RealService>

@@ -6,7 +6,7 @@ using Approvals.Cli.Errors;
 using Approvals.Cli.Output;
 using Approvals.Cli.Tests.Support;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Errors;
 
 /// <summary>An error is one sentence and one remedy, and names the option or variable to change.</summary>
 public sealed class ErrorTests

@@ -6,7 +6,7 @@ using Approvals.Cli.Tests.Support;
 using Approvals.Client;
 using Approvals.Client.Contracts;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Errors;
 
 public sealed class NoServerTests : IDisposable
 {

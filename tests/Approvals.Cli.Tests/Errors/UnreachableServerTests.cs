@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Approvals.Cli.Tests.Support;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Errors;
 
 /// <summary>The tool's real retries and time limits, against a port that does not respond.</summary>
 [Trait("Tier", "System")]

@@ -6,7 +6,7 @@ using Approvals.Cli.Evidence;
 using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Evidence;
 
 /// <summary>Exports evidence from the real server, and verifies it offline.</summary>
 [Trait("Tier", "System")]

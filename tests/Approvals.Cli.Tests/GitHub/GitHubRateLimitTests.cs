@@ -3,7 +3,7 @@ using Approvals.Cli.GitHub;
 using Approvals.Cli.Output;
 using Approvals.Cli.Tests.Support;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.GitHub;
 
 public sealed class GitHubRateLimitTests
 {

@@ -1,7 +1,7 @@
 using System.Net;
 using Approvals.Cli.Tests.Support;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.GitHub;
 
 public sealed class GitHubTests
 {

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 using Approvals.Cli.Output;
 using Approvals.Cli.Tests.Support;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Help;
 
 /// <summary>Checks docs/reference/command-line.md against the command tree. Run with UPDATE_GOLDEN=1 to regenerate the reference.</summary>
 [Trait("Tier", "Lint")]

@@ -5,7 +5,7 @@ using Approvals.Cli.Help;
 using Approvals.Cli.Output;
 using Approvals.Cli.Tests.Support;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Help;
 
 /// <summary>Help, suggestions, and the forms in which people write durations and workflows.</summary>
 public sealed class UsabilityTests : IDisposable

@@ -2,7 +2,7 @@ using System.Net;
 using System.Runtime.Versioning;
 using Approvals.Cli.Tests.Support;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Login;
 
 [UnsupportedOSPlatform("windows")]
 public sealed class LoginTests : IDisposable

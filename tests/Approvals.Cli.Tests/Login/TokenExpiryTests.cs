@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Login;
 
 /// <summary>Commands that wait on the real server while their workload tokens expire.</summary>
 [Trait("Tier", "System")]

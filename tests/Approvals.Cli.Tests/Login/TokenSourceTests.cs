@@ -3,7 +3,7 @@ using Approvals.Cli.Login;
 using Approvals.Cli.Mcp;
 using Approvals.Cli.Tests.Support;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Login;
 
 /// <summary>Which token the CLI sends, and how it shows the workload behind a token.</summary>
 public sealed class TokenSourceTests : IDisposable

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Manual;
 
 /// <summary>Acts on the sample requests that docs/start/tutorial.md names. scripts/examples runs the commands of that page.</summary>
 [Trait("Tier", "System")]

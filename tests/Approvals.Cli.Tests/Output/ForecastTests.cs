@@ -1,6 +1,6 @@
 using Approvals.Cli.Tests.Support;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Output;
 
 /// <summary>What <c>show</c> says about a request that approves on timeout.</summary>
 public sealed class ForecastTests

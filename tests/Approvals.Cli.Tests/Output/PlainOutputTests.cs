@@ -3,7 +3,7 @@ using Approvals.Cli.Output;
 using Approvals.Cli.Tests.Support;
 using Spectre.Console;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Output;
 
 /// <summary>Short IDs, rows that fit the terminal, grouped help and errors that name the fix.</summary>
 public sealed class PlainOutputTests

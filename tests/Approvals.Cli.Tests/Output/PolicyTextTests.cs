@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Approvals.Cli.Output;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Output;
 
 public sealed class PolicyTextTests
 {

@@ -7,7 +7,7 @@ using Approvals.Cli.Output;
 using Approvals.Cli.Tests.Support;
 using Approvals.Client.Contracts;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Output;
 
 /// <summary>No text that the CLI prints is a command for a CI runner. The tests discover fields and commands.</summary>
 public sealed class RunnerCommandTests

@@ -1,7 +1,7 @@
 using System.Net;
 using Approvals.Cli.Tests.Support;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Output;
 
 /// <summary>How the CLI prints what a request ships.</summary>
 public sealed class SourceOutputTests

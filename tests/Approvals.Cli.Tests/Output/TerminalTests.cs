@@ -1,6 +1,6 @@
 using Approvals.Cli.Tests.Support;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Output;
 
 /// <summary>The tool at a terminal, which <c>script</c> provides.</summary>
 [Trait("Tier", "System")]

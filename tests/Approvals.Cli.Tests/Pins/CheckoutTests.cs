@@ -3,7 +3,7 @@ using Approvals.Cli.Pins.Files;
 using Approvals.Cli.Tests.Support;
 using Approvals.Client.Ci;
 
-namespace Approvals.Cli.Tests.Running;
+namespace Approvals.Cli.Tests.Pins;
 
 /// <summary>Reads real Git repositories before and after a change.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -1,7 +1,8 @@
+using Approvals.Cli.Tests.Running;
 using Approvals.Cli.Tests.Support;
 using static Approvals.Cli.Tests.Running.RunScripts;
 
-namespace Approvals.Cli.Tests.Running;
+namespace Approvals.Cli.Tests.Pins;
 
 /// <summary>What a command names is pinned, even if Git ignores it.</summary>
 [Trait("Tier", "System")]

@@ -1,9 +1,10 @@
 using System.Text.Json.Nodes;
+using Approvals.Cli.Tests.Running;
 using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 using static Approvals.Cli.Tests.Running.RunScripts;
 
-namespace Approvals.Cli.Tests.Running;
+namespace Approvals.Cli.Tests.Pins;
 
 /// <summary><c>approvals run</c> and workflows in a Git checkout, against a real server.</summary>
 [Trait("Tier", "System")]

@@ -1,8 +1,9 @@
 using System.Text.Json.Nodes;
+using Approvals.Cli.Tests.Running;
 using Approvals.Cli.Tests.Support;
 using static Approvals.Cli.Tests.Running.RunScripts;
 
-namespace Approvals.Cli.Tests.Running;
+namespace Approvals.Cli.Tests.Pins;
 
 /// <summary>What <c>approvals run</c> pins and shows without being asked.</summary>
 [Trait("Tier", "System")]

@@ -1,7 +1,8 @@
+using Approvals.Cli.Tests.Running;
 using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cli.Tests.Running;
+namespace Approvals.Cli.Tests.Pins;
 
 /// <summary>When <c>approvals workflow run</c> checks its files, and what approvers learn about a change.</summary>
 [Trait("Tier", "System")]

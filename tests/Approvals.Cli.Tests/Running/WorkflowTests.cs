@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Approvals.Cli.Tests.Support;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Running;
 
 public sealed class WorkflowTests
 {

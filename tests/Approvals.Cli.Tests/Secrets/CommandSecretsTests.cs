@@ -4,7 +4,7 @@ using Approvals.Cli.Secrets;
 using Approvals.Cli.Tests.Support;
 using Approvals.Common.Text;
 
-namespace Approvals.Cli.Tests.Running;
+namespace Approvals.Cli.Tests.Secrets;
 
 public sealed class CommandSecretsTests
 {

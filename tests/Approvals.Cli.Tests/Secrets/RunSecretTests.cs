@@ -7,7 +7,7 @@ using Approvals.Client.Workflows;
 using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cli.Tests.Running;
+namespace Approvals.Cli.Tests.Secrets;
 
 /// <summary>The secrets that a client captures reach the command, but neither the server nor anyone whom it notifies.</summary>
 [Trait("Tier", "System")]

@@ -1,6 +1,6 @@
 using Approvals.Cli.Pins.Files;
 
-namespace Approvals.Cli.Tests.Running;
+namespace Approvals.Cli.Tests.Secrets;
 
 public sealed class ScriptSecretsTests
 {

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Service;
 
 /// <summary>The tool in this process against the real server, for what a fake could get wrong in the same way as the tool.</summary>
 [Trait("Tier", "Exhaustive")]

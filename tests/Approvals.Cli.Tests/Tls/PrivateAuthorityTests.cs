@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Tls;
 
 /// <summary>Every kind of connection, against a server whose certificate the machine does not trust.</summary>
 [Trait("Tier", "System")]

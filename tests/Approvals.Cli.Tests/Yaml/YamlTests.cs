@@ -1,7 +1,7 @@
 using Approvals.Cli.Yaml;
 using YamlDotNet.Core;
 
-namespace Approvals.Cli.Tests;
+namespace Approvals.Cli.Tests.Yaml;
 
 public sealed class YamlTests
 {

@@ -6,7 +6,7 @@ using Approvals.Client.Contracts;
 using Approvals.Client.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Ci;
 
 /// <summary>The library's gate in a GitLab job with a real checkout, against the real server.</summary>
 [Collection(WithService.Name)]

@@ -5,7 +5,7 @@ using Approvals.Client.Ci;
 using Approvals.Client.Contracts;
 using Approvals.Client.Tests.Support;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Ci;
 
 /// <summary>The cases that the Python and TypeScript clients also run.</summary>
 public sealed class StarterTests : IDisposable

@@ -7,7 +7,7 @@ using Approvals.Client.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Credentials;
 
 public sealed class TokenSourceTests : IAsyncLifetime
 {

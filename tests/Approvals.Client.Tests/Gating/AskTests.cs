@@ -2,7 +2,7 @@ using Approvals.Client.Contracts;
 using Approvals.Client.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Gating;
 
 /// <summary>One approval is used once, against the real server.</summary>
 [Collection(WithService.Name)]

@@ -5,7 +5,7 @@ using Approvals.Client.Tests.Support;
 using Approvals.Client.Workflows;
 using Approvals.Testing;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Gating;
 
 /// <summary>Deployments of a service, under a policy that approves automatically. Each test has its own environment.</summary>
 [Collection(WithService.Name)]

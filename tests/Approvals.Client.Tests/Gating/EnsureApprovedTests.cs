@@ -3,7 +3,7 @@ using Approvals.Client.Contracts;
 using Approvals.Client.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Gating;
 
 /// <summary>The check before an action, against the real server.</summary>
 [Collection(WithService.Name)]

@@ -3,7 +3,7 @@ using Approvals.Client.Contracts;
 using Approvals.Client.Gating;
 using static Approvals.Client.Gating.GateObservation;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Gating;
 
 /// <summary>Plays the pure function with random options against a server that gives any answer, and loses responses.</summary>
 public sealed class GateRulesTests

@@ -1,7 +1,7 @@
 using Approvals.Client.Contracts;
 using Approvals.Client.Workflows;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Gating;
 
 public sealed class JobResultTests
 {

@@ -5,7 +5,7 @@ using Approvals.Client.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Gating;
 
 /// <summary>Many waiting starts under the standard resilience handler, whose circuit opens after too many responses with 408.</summary>
 [Collection(WithService.Name)]

@@ -4,7 +4,7 @@ using Approvals.Client.Gating;
 using Approvals.Client.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Gating;
 
 /// <summary><c>RunAsync</c> against the real server.</summary>
 [Collection(WithService.Name)]

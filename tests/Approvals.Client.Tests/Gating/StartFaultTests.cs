@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using Approvals.Client.Contracts;
 using Approvals.Client.Tests.Support;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Gating;
 
 /// <summary>The start loop with outages and proxies. The server is a fake, so that each fault occurs at an exact step.</summary>
 public sealed class StartFaultTests : IAsyncLifetime

@@ -4,7 +4,7 @@ using Approvals.Client.Contracts;
 using Approvals.Client.Tests.Support;
 using Approvals.Client.Workflows;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Gating;
 
 /// <summary>Approvals that count for a time, are replaced by newer ones, or are exchanged for a token.</summary>
 public sealed class ValidityTests : IAsyncLifetime

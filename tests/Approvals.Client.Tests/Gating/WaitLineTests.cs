@@ -5,7 +5,7 @@ using Approvals.Client.Contracts;
 using Approvals.Client.Gating;
 using Approvals.Client.Tests.Support;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Gating;
 
 /// <summary>The cases that the Python and TypeScript clients also run.</summary>
 public sealed class WaitLineTests

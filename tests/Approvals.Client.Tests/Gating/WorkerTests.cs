@@ -3,7 +3,7 @@ using Approvals.Client.Tests.Support;
 using Approvals.Testing;
 using Xunit.Abstractions;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Gating;
 
 /// <summary>Runs the manual's worker, which is Worker.cs, as a separate process.</summary>
 [Collection(WithService.Name)]

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 using Approvals.Client.Contracts;
 using Approvals.Client.Tests.Support;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Transport;
 
 public sealed class CallTests : IAsyncLifetime
 {

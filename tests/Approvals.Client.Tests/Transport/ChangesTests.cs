@@ -1,7 +1,7 @@
 using Approvals.Client.Contracts;
 using Approvals.Client.Tests.Support;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Transport;
 
 public sealed class ChangesTests : IAsyncLifetime
 {

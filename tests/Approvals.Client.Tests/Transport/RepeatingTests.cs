@@ -8,7 +8,7 @@ using Approvals.Testing;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Transport;
 
 public sealed class RepeatingTests : IAsyncLifetime
 {

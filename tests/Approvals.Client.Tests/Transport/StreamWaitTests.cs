@@ -3,7 +3,7 @@ using Approvals.Client.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Transport;
 
 /// <summary>Waits that share the event stream. The limit for long polls is 0, so that a single wait is enough to open it.</summary>
 public sealed class StreamWaitTests : IAsyncLifetime

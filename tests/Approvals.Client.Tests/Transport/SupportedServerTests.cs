@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Approvals.Client.Tests.Support;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Transport;
 
 /// <summary>An approval without <c>attempts</c> comes from a server before 0.7.0.</summary>
 public sealed class SupportedServerTests : IAsyncLifetime

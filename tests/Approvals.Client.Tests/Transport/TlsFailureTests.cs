@@ -1,6 +1,6 @@
 using System.Security.Authentication;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Transport;
 
 public sealed class TlsFailureTests
 {

@@ -2,7 +2,7 @@ using Approvals.Client.Contracts;
 using Approvals.Client.Tests.Support;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Transport;
 
 public sealed class WaitingTests : IAsyncLifetime
 {

@@ -3,7 +3,7 @@ using Approvals.Client.Contracts;
 using Approvals.Client.Tests.Support;
 using Approvals.Client.Workflows;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Workflows;
 
 /// <summary>Approval jobs against the real service, because it decides what an automatic approval and a timeout do.</summary>
 [Collection(WithService.Name)]

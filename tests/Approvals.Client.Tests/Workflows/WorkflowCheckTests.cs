@@ -5,7 +5,7 @@ using Approvals.Client.Tests.Support;
 using Approvals.Client.Workflows;
 using Approvals.Testing;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Workflows;
 
 /// <summary>Revocations and unneeded requests in a workflow, against the real server.</summary>
 [Collection(WithService.Name)]

@@ -5,7 +5,7 @@ using Approvals.Client.Tests.Support;
 using Approvals.Client.Workflows;
 using Approvals.Testing;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Workflows;
 
 /// <summary>The first job of each run collects the approval and starts a freeze.</summary>
 [Collection(WithService.Name)]

@@ -1,6 +1,6 @@
 using Approvals.Client.Workflows;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Workflows;
 
 public sealed class WorkflowJournalTests : IDisposable
 {

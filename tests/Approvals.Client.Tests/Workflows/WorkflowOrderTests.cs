@@ -5,7 +5,7 @@ using Approvals.Client.Tests.Support;
 using Approvals.Client.Workflows;
 using Approvals.Testing;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Workflows;
 
 /// <summary>Workflows in a concurrency group. A rule approves every request, so only the order makes a run wait.</summary>
 [Collection(WithService.Name)]

@@ -4,7 +4,7 @@ using Approvals.Client.Tests.Support;
 using Approvals.Client.Workflows;
 using Approvals.Testing;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Workflows;
 
 /// <summary>Approvals of an earlier job's output, against the real server, whose idempotency rules they rely on.</summary>
 [Collection(WithService.Name)]

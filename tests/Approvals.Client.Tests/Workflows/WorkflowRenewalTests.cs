@@ -3,7 +3,7 @@ using Approvals.Client.Tests.Support;
 using Approvals.Client.Workflows;
 using Approvals.Testing;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Workflows;
 
 /// <summary>Approvals that expire during a workflow. The server is a fake, so that each expires at an exact step.</summary>
 public sealed class WorkflowRenewalTests : IAsyncLifetime

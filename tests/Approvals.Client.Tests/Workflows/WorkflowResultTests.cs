@@ -4,7 +4,7 @@ using Approvals.Client.Contracts;
 using Approvals.Client.Tests.Support;
 using Approvals.Client.Workflows;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Workflows;
 
 /// <summary>The results that a workflow reports. The server is a fake, so that a fault happens at an exact step.</summary>
 public sealed class WorkflowResultTests : IAsyncLifetime

@@ -2,7 +2,7 @@ using Approvals.Client.Contracts;
 using Approvals.Client.Tests.Support;
 using Approvals.Client.Workflows;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Workflows;
 
 /// <summary>When a run asks again, and what it tells the approvers.</summary>
 [Collection(WithService.Name)]

@@ -2,7 +2,7 @@ using System.Text.Json;
 using Approvals.Client.Tests.Support;
 using Approvals.Client.Workflows;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Workflows;
 
 public sealed class WorkflowTests : IAsyncLifetime
 {

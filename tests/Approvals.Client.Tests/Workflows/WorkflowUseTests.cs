@@ -6,7 +6,7 @@ using Approvals.Client.Tests.Support;
 using Approvals.Client.Workflows;
 using Approvals.Testing;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Workflows;
 
 /// <summary>A workflow's approval covers the commands that it showed, for one run.</summary>
 [Collection(WithService.Name)]

@@ -2,7 +2,7 @@ using Approvals.Client.Contracts;
 using Approvals.Client.Tests.Support;
 using Approvals.Client.Workflows;
 
-namespace Approvals.Client.Tests;
+namespace Approvals.Client.Tests.Workflows;
 
 /// <summary>A handler that wraps <see cref="ApprovalJobHandler"/>, for example to log, loses no protection.</summary>
 [Collection(WithService.Name)]

@@ -1,7 +1,7 @@
 using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.DatabaseFailures;
 
 /// <summary>The driver blocks a thread for each call that times out. That must not stop a node's heartbeats.</summary>
 [Collection("Under load")]

@@ -5,7 +5,7 @@ using Approvals.Testing;
 using Npgsql;
 using Xunit.Abstractions;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.DatabaseFailures;
 
 /// <summary>Faults of PostgreSQL under two nodes. No acknowledged write is lost, and the service recovers soon after the end of each fault.</summary>
 [Collection("Two nodes")]

@@ -1,9 +1,10 @@
 using System.Diagnostics;
+using Approvals.Cluster.Tests.NodeFailures;
 using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 using Xunit.Abstractions;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.DatabaseFailures;
 
 /// <summary>Permissions after a failover that lost commits which both nodes had already cached. No node restarts.</summary>
 public sealed class LostCommitTests(FailoverTests.Pair pair, ITestOutputHelper output) : IClassFixture<FailoverTests.Pair>, IAsyncLifetime

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.DatabaseFailures;
 
 [Trait("Gate", "CI")]
 public sealed class OutageLogTests

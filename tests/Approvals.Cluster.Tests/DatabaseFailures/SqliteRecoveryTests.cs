@@ -8,7 +8,7 @@ using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Data.Sqlite;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.DatabaseFailures;
 
 /// <summary>Runs the real server and its commands against full, read-only and damaged storage.</summary>
 public sealed partial class SqliteRecoveryTests : IAsyncLifetime

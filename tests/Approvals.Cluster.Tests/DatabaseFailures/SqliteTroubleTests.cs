@@ -5,7 +5,7 @@ using Approvals.Cluster.Tests.Support;
 using Microsoft.Data.Sqlite;
 using Xunit.Abstractions;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.DatabaseFailures;
 
 /// <summary>Faults of one node and of its SQLite file. No acknowledged write is lost, and nothing is stored twice.</summary>
 /// <remarks>All tests use the same node, one after the other.</remarks>

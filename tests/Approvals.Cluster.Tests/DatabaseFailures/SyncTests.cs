@@ -1,7 +1,7 @@
 using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.DatabaseFailures;
 
 /// <summary>Checks the system calls of commits, because kill -9 does not delete the page cache and so cannot prove that data was synced.</summary>
 [Trait("Gate", "CI")]

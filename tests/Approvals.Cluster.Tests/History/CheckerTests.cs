@@ -1,9 +1,8 @@
 using System.Text.Json.Nodes;
-using Approvals.Cluster.Tests.History;
 using Approvals.Cluster.Tests.History.Checks;
 using Approvals.Cluster.Tests.Support;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.History;
 
 /// <summary>Tests the checker itself. It must find every planted fault, because otherwise a run without breaches proves nothing.</summary>
 [Trait("Gate", "CI")]

@@ -1,6 +1,6 @@
 using Approvals.Cluster.Tests.Support;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.History;
 
 /// <summary>Tests how the checker judges a timeout after a comment.</summary>
 [Trait("Gate", "CI")]

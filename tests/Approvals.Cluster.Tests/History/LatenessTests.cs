@@ -1,10 +1,9 @@
 using Approvals.Application.Cluster;
-using Approvals.Cluster.Tests.History;
 using Approvals.Cluster.Tests.History.Checks;
 using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.History;
 
 /// <summary>Tests how the checker judges the lateness of deadlines. The example's deadline is at second 121.</summary>
 [Trait("Gate", "CI")]

@@ -1,8 +1,7 @@
 using System.Globalization;
-using Approvals.Cluster.Tests.History;
 using Approvals.Cluster.Tests.History.Checks;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.History;
 
 /// <summary>Shows that the order check can fail. Each step is a word and the number of a request. A lower number is older.</summary>
 [Trait("Gate", "CI")]

@@ -1,8 +1,7 @@
-using Approvals.Cluster.Tests.History;
 using Approvals.Cluster.Tests.Support;
 using static Approvals.Cluster.Tests.Support.RecordedExample;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.History;
 
 /// <summary>Like <see cref="CheckerTests"/>, for named policies, routing, allowances, tokens, revocations and results.</summary>
 [Trait("Gate", "CI")]

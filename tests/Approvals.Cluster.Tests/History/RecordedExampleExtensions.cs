@@ -1,6 +1,6 @@
 using Approvals.Cluster.Tests.Support;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.History;
 
 internal static class RecordedExampleExtensions
 {

@@ -7,7 +7,7 @@ using System.Text;
 using Approvals.Cluster.Tests.Fuzzing;
 using Approvals.Cluster.Tests.Support;
 
-namespace Approvals.Cluster.Tests.Floods;
+namespace Approvals.Cluster.Tests.Latency;
 
 /// <summary>An attack that goes on until it is disposed.</summary>
 internal abstract class Flood : IAsyncDisposable

@@ -6,7 +6,7 @@ using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 using Xunit.Abstractions;
 
-namespace Approvals.Cluster.Tests.Floods;
+namespace Approvals.Cluster.Tests.Latency;
 
 /// <summary>People vote on a node while somebody attacks it.</summary>
 [Collection("Under load")]

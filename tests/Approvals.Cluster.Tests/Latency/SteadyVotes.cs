@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using Approvals.Cluster.Tests.Support;
 
-namespace Approvals.Cluster.Tests.Floods;
+namespace Approvals.Cluster.Tests.Latency;
 
 /// <summary>A signed-in person who votes at a steady rate, each time on another approval.</summary>
 internal sealed class SteadyVotes(HttpClient node)

@@ -9,7 +9,7 @@ using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Person = Approvals.Cluster.Tests.Support.Person;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.NodeFailures;
 
 /// <summary>Ten requests that were allowed come at once to two nodes, and one of these dies meanwhile (kill -9).</summary>
 [Collection("Mortal nodes")]

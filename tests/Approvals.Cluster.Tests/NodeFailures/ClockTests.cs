@@ -3,7 +3,7 @@ using Approvals.Cluster.Tests.Regions;
 using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.NodeFailures;
 
 /// <summary>Nodes with a wrong clock. Only the clock of the database counts.</summary>
 [Collection("Two regions")]

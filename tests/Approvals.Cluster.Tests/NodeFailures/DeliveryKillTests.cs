@@ -2,7 +2,7 @@ using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 using Xunit.Abstractions;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.NodeFailures;
 
 /// <summary>Kills the node (kill -9) at each step of a delivery.</summary>
 public sealed class DeliveryKillTests(ITestOutputHelper output)

@@ -6,7 +6,7 @@ using Approvals.Testing;
 using Npgsql;
 using Xunit.Abstractions;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.NodeFailures;
 
 /// <summary>The primary PostgreSQL server dies and its standby is promoted. The nodes know both addresses and continue with the standby.</summary>
 /// <remarks>All tests use the same nodes, one after the other. The server that has died in one test is the standby in the next.</remarks>

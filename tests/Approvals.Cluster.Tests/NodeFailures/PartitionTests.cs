@@ -2,7 +2,7 @@ using Approvals.Cluster.Tests.Nemeses;
 using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.NodeFailures;
 
 [Collection("Under load")]
 public sealed class PartitionTests

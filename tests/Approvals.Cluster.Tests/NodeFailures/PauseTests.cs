@@ -1,6 +1,6 @@
 using Approvals.Cluster.Tests.Support;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.NodeFailures;
 
 /// <summary>A node that was paused or killed while the other node continued.</summary>
 [Collection("Two nodes")]

@@ -2,7 +2,7 @@ using Approvals.Cluster.Tests.Load;
 using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.NodeFailures;
 
 /// <summary>The node dies (kill -9) between the approval of changes and their automatic application.</summary>
 public sealed class ProposalKillTests

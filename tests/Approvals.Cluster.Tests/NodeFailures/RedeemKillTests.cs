@@ -8,7 +8,7 @@ using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Person = Approvals.Cluster.Tests.Support.Person;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.NodeFailures;
 
 /// <summary>Many callers redeem one approval on two nodes, and one of these dies meanwhile (kill -9).</summary>
 [Collection("Mortal nodes")]

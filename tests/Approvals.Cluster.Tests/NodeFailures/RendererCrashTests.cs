@@ -2,7 +2,7 @@ using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 using Xunit.Abstractions;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.NodeFailures;
 
 /// <summary>A custom template overflows the stack for one workflow, which kills the process that renders it.</summary>
 public sealed class RendererCrashTests(ITestOutputHelper output)

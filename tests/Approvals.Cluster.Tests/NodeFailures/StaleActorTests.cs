@@ -1,7 +1,7 @@
 using Approvals.Cluster.Tests.Regions;
 using Approvals.Cluster.Tests.Support;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.NodeFailures;
 
 /// <summary>Each approval has an actor on two nodes. The actor on one node is stale, because it has not received the changes of the other node.</summary>
 [Collection("Two regions")]

@@ -3,7 +3,7 @@ using Approvals.Testing;
 using Npgsql;
 using Xunit.Abstractions;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.NodeFailures;
 
 /// <summary>Kills nodes (kill -9) while newer requests replace older ones.</summary>
 public sealed class SupersedeKillTests(ITestOutputHelper output)

@@ -5,7 +5,7 @@ using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 using Xunit.Abstractions;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.Nodes;
 
 /// <summary>Erases a person while others use the service, and kills the node (kill -9) in the middle.</summary>
 public sealed class PersonErasureTests(ITestOutputHelper output)

@@ -1,7 +1,7 @@
 using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.Nodes;
 
 /// <summary>The shipped HAProxy and nginx rules that send calls about an approval to the node that hosts it.</summary>
 [Collection("Under load")]

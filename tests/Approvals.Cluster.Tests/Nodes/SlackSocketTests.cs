@@ -2,7 +2,7 @@ using Approvals.Channels.Slack;
 using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.Nodes;
 
 /// <summary>Two nodes receive clicks through Socket Mode. Each click counts once, whatever happens to a connection or a node.</summary>
 public sealed class SlackSocketTests

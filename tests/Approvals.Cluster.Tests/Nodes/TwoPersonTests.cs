@@ -1,6 +1,6 @@
 using Approvals.Cluster.Tests.Support;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.Nodes;
 
 /// <summary>Two-person administration on real nodes.</summary>
 public sealed class TwoPersonTests

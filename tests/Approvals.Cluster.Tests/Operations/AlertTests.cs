@@ -3,7 +3,7 @@ using Approvals.Testing;
 using Npgsql;
 using Xunit.Abstractions;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.Operations;
 
 /// <summary>
 /// Faults of real nodes raise the delivered alerts, which end after the faults. It runs alone, because an alert begins anew when Prometheus reads no metrics

@@ -5,7 +5,7 @@ using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 using Xunit.Abstractions;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.Operations;
 
 /// <summary>Two nodes behind HAProxy with its delivered settings: round robin, without sticky sessions.</summary>
 [Collection("Under load")]

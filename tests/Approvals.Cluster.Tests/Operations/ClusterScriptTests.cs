@@ -5,7 +5,7 @@ using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 using Xunit.Abstractions;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.Operations;
 
 /// <summary>Runs <c>./cluster</c> with its own PostgreSQL and HAProxy.</summary>
 [Collection("Under load")]

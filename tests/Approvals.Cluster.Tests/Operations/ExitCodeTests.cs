@@ -2,7 +2,7 @@ using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 using Npgsql;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.Operations;
 
 public sealed class ExitCodeTests
 {

@@ -3,7 +3,7 @@ using System.IO.Compression;
 using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.Operations;
 
 /// <summary>Runs the server as <c>docker run --read-only</c> does: under read-only bind mounts, with a volume for <c>data</c>.</summary>
 public sealed class ReadOnlyRootTests

@@ -3,7 +3,7 @@ using System.Globalization;
 using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.Operations;
 
 /// <summary>Runs <c>approvals-server</c> as a process, with its options, files and signals.</summary>
 public sealed class ServerProgramTests : IDisposable

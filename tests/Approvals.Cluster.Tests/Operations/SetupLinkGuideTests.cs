@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.Operations;
 
 /// <summary>The deployment guides filter the server's log for the setup link. These tests run each filter on a real log.</summary>
 [Trait("Gate", "CI")]

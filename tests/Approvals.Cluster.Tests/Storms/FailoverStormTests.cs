@@ -1,9 +1,10 @@
 using Approvals.Cluster.Tests.History;
 using Approvals.Cluster.Tests.Load;
+using Approvals.Cluster.Tests.NodeFailures;
 using Approvals.Testing;
 using Xunit.Abstractions;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.Storms;
 
 /// <summary>Fails over many times under load, with killed nodes in between. Only a failover that loses commits records a restore.</summary>
 [Collection("Under load")]

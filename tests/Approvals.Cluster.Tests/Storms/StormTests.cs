@@ -9,7 +9,7 @@ using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 using Xunit.Abstractions;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.Storms;
 
 /// <summary>
 /// Causes faults of nodes, network and database in a cluster of three nodes under load, and then checks that nothing was lost.

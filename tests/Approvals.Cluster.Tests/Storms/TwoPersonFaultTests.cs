@@ -6,7 +6,7 @@ using Approvals.Testing;
 using Npgsql;
 using Xunit.Abstractions;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.Storms;
 
 /// <summary>
 /// Causes the storm's faults while clients use two-person administration. It has its own cluster, because the storm's clients override

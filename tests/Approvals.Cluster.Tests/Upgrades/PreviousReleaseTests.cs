@@ -2,7 +2,7 @@ using Approvals.Cluster.Tests.Restoring;
 using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.Upgrades;
 
 /// <summary>The previous release works on a database that this version has upgraded completely.</summary>
 [Collection("Under load")]

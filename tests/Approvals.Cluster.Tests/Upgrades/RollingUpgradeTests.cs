@@ -5,7 +5,7 @@ using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 using Xunit.Abstractions;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.Upgrades;
 
 /// <summary>Replaces three nodes of the previous release with this build, back, and forward again, under the load of the storm.</summary>
 [Collection("Under load")]

@@ -3,7 +3,7 @@ using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 using Xunit.Abstractions;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.Upgrades;
 
 /// <summary>Upgrades the previous release and rolls it back, while a run on each of three nodes competes for every approval.</summary>
 [Collection("Under load")]

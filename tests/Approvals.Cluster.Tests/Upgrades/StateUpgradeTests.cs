@@ -2,7 +2,7 @@ using Approvals.Cluster.Tests.Restoring;
 using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.Upgrades;
 
 /// <summary>The released servers write the state, and this build derives it again without a manual step.</summary>
 [Collection("Under load")]

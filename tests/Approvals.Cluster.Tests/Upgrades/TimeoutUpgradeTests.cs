@@ -3,7 +3,7 @@ using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 using Xunit.Abstractions;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.Upgrades;
 
 /// <summary>Replaces two nodes of the previous release, one at a time, while requests approve on timeout.</summary>
 [Collection("Under load")]

@@ -2,7 +2,7 @@ using Approvals.Cluster.Tests.Restoring;
 using Approvals.Cluster.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Cluster.Tests;
+namespace Approvals.Cluster.Tests.Upgrades;
 
 /// <summary>A release before the previous one never shares a database with this build. It upgrades with a stop.</summary>
 [Collection("Under load")]

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Approvals.Domain.Json;
 
-namespace Approvals.Domain.Tests.JsonTexts;
+namespace Approvals.Domain.Tests.Json;
 
 /// <summary>The canonical form of RFC 8785, with the test vectors of its appendix B and its section 3.2.</summary>
 public sealed class CanonicalJsonTests

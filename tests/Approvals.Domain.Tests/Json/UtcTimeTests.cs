@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Approvals.Domain.Json;
 
-namespace Approvals.Domain.Tests.JsonTexts;
+namespace Approvals.Domain.Tests.Json;
 
 public sealed class UtcTimeTests
 {

@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.Json;
 using Approvals.Domain.Json;
 
-namespace Approvals.Domain.Tests.JsonTexts;
+namespace Approvals.Domain.Tests.Json;
 
 public sealed class WholeNumberTests
 {

@@ -1,7 +1,7 @@
 using Approvals.Domain.Requests;
 using Approvals.Domain.Search;
 
-namespace Approvals.Domain.Tests.Text;
+namespace Approvals.Domain.Tests.Search;
 
 public sealed class SearchWordsTests
 {

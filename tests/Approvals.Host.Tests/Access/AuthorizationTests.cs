@@ -4,6 +4,7 @@ using System.Net.Http.Headers;
 using System.Text;
 using System.Text.RegularExpressions;
 using Approvals.Application.Sessions;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Http.Authentication;
 using Approvals.Http.Authentication.Personal;
 using Microsoft.AspNetCore.Routing;
@@ -11,7 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Principal = Approvals.Domain.Principals.Principal;
 using Roles = Approvals.Domain.Principals.Roles;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Access;
 
 /// <summary>
 /// Calls every route of the service as everybody who can stand in some relation to an approval. The answers are in Golden/authorization.txt. A new route

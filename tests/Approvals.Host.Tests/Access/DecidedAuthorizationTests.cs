@@ -1,4 +1,4 @@
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Access;
 
 [Trait("Tier", "Exhaustive")]
 public sealed class DecidedAuthorizationTests() : AuthorizationTests(isDecided: true);

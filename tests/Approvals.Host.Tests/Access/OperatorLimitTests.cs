@@ -2,14 +2,16 @@ using System.Data.Common;
 using Approvals.Application.Gateway;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Storage;
 using Approvals.Testing;
 using Dapper;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
+using Approval = Approvals.Host.Tests.Support.Services.Approval;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Access;
 
 /// <summary>Covers <c>allowOverride</c>, <c>excludeOwner</c> and keys that an operator created.</summary>
 public abstract class OperatorLimitTests(SharedServices services)

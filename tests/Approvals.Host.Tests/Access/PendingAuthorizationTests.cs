@@ -1,3 +1,3 @@
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Access;
 
 public sealed class PendingAuthorizationTests() : AuthorizationTests(isDecided: false);

@@ -1,4 +1,6 @@
-namespace Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
+
+namespace Approvals.Host.Tests.Access;
 
 [Collection(WithPostgresServices.Name)]
 [Trait("Tier", "Exhaustive")]

@@ -1,4 +1,4 @@
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
 namespace Approvals.Host.Tests.Accounts;
 

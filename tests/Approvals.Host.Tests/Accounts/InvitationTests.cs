@@ -4,6 +4,7 @@ using Approvals.Application.Journal;
 using Approvals.Host.Operations.Commands;
 using Approvals.Host.Tests.Support;
 using Approvals.Storage;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using static Approvals.Host.Tests.Accounts.LocalSite;
@@ -74,7 +75,7 @@ public sealed class InvitationTests
         const string Scim = "a-scim-token-for-these-tests-0123456789";
         await using var site = await StartAsync(provider, ("Auth:Scim:Token", Scim), ("Auth:Local:Enabled", "true"), ("Auth:Jwt:NameClaim", "email"));
         var op = SsoToken("0", "op@example.com", "operator");
-        Task<Browser.Support.BrowserResponse> InviteAsync(string name) => site.CallAsync(op, HttpMethod.Post, "/api/invitations", new { name });
+        Task<BrowserResponse> InviteAsync(string name) => site.CallAsync(op, HttpMethod.Post, "/api/invitations", new { name });
         var early = new Uri((await InviteAsync("dana@example.com")).Json.GetProperty("url").GetString()!).AbsolutePath;
         (await site.CallAsync(SsoToken("1", "ann@example.com", "approver"), HttpMethod.Get, "/api/me")).Status.ShouldBe(200);
         foreach (var name in (string[])["carl@example.com", "dana@example.com"])

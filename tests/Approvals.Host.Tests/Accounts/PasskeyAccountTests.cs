@@ -3,7 +3,7 @@ using Approvals.Domain.Json;
 using Approvals.Domain.Principals;
 using Approvals.Host.Operations.Commands;
 using Approvals.Host.Tests.Evidence;
-using Approvals.Host.Tests.Restoring;
+using Approvals.Host.Tests.Restores;
 using Approvals.Host.Tests.Scim;
 using Approvals.Host.Tests.Support;
 using Approvals.Http.Authentication.Passwords;

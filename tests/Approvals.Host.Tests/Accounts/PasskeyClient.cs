@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
 namespace Approvals.Host.Tests.Accounts;
 

@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Api.OpenApi;
 using Approvals.Domain.Principals;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Host.Tests.TwoPerson;
 using Approvals.Testing;
 using static Approvals.Host.Tests.Accounts.LocalSite;

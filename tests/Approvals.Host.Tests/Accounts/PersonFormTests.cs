@@ -1,5 +1,5 @@
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Groups;
+using Approvals.Host.Tests.Support.Browsers;
 using static Approvals.Host.Tests.Accounts.LocalSite;
 
 namespace Approvals.Host.Tests.Accounts;

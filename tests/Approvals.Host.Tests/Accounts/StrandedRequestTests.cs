@@ -1,5 +1,5 @@
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Scim;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using static Approvals.Host.Tests.Accounts.LocalSite;
 

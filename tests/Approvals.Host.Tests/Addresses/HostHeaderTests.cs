@@ -1,8 +1,8 @@
 using System.Net;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.Addresses;
 
 [Collection(WithSqliteServices.Name)]
 [Trait("Tier", "Exhaustive")]

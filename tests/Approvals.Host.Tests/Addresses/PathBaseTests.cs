@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.Addresses;
 
 /// <summary>
 /// The service runs below the path /approvals, which is also the beginning of some of its routes. The first value of a theory stands for a proxy

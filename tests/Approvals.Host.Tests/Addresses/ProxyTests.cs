@@ -1,9 +1,9 @@
 using System.Text.Json;
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.Addresses;
 
 /// <summary>Which proxies may state the address of the caller.</summary>
 public sealed class ProxyTests

@@ -4,10 +4,11 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Approvals.Host.Demo;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Xunit.Abstractions;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Agents;
 
 /// <summary>
 /// The day of an approver with three agents, which ask for the 300 tool calls of the demonstration through their hooks. Everything is decided with the forms of the pages, and each form that is

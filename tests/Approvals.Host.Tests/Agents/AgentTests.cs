@@ -1,7 +1,8 @@
 using System.Text.Json;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Agents;
 
 /// <summary>Keys that say whose agent uses them: its limits, its place in the inbox, and its end.</summary>
 public abstract class AgentTests(SharedServices services)

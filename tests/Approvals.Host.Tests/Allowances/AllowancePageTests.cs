@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Allowances;
 
 /// <summary>Approvers allow more requests like one that they approve, see what it let through, and end it.</summary>
 [Collection(WithBrowserTestHost.Name)]

@@ -1,7 +1,8 @@
 using System.Text.Json;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Allowances;
 
 /// <summary>A grant also approves the matching requests that are already waiting.</summary>
 public abstract partial class AllowanceTests

@@ -1,9 +1,10 @@
 using System.Text.Json;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Host.Tests.Redeeming;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Allowances;
 
 /// <summary>People allow later requests when they approve one, and take that back.</summary>
 public abstract partial class AllowanceTests(SharedServices services)

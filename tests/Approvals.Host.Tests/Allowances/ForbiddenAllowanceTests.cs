@@ -1,6 +1,7 @@
 using System.Text.Json;
+using Approvals.Host.Tests.Support.Services;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Allowances;
 
 /// <summary>A minimum policy with <c>AllowAllowances: false</c> makes approvers review every request that it covers.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -3,10 +3,10 @@ using Approvals.Application.Deliveries;
 using Approvals.Application.Notifications;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Requests;
-using Approvals.Host.Tests.Api.Support;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Api;
 
-namespace Approvals.Host.Tests.Api;
+namespace Approvals.Host.Tests.Answers;
 
 /// <summary>
 /// Compares whole responses with golden files, because clients rely on every byte: names, order, nulls, escapes, headers and the texts of refusals.

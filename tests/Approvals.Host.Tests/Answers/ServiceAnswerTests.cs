@@ -2,12 +2,13 @@ using System.Net.Http.Headers;
 using System.Text.Json;
 using Approvals.Channels.Tests.Support;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Answers;
 
 /// <summary>Compares responses with a golden file, for those requests that need the whole service.</summary>
 [Trait("Tier", "Exhaustive")]
-public sealed class AnswerTests : IAsyncLifetime
+public sealed class ServiceAnswerTests : IAsyncLifetime
 {
     private static readonly User Root = User.Of("root@company.com", ["operator", "requester"]);
     private static readonly User Ann = User.Approver("ann@company.com");

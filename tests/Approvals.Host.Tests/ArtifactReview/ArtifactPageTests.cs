@@ -1,9 +1,10 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Approvals.Host.Tests.Review;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.ArtifactReview;
 
 /// <summary>The request page and the embedded card show every artifact without expanding anything, and no page shows a secret.</summary>
 [Trait("Tier", "Exhaustive")]

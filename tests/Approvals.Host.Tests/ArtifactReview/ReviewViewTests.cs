@@ -1,9 +1,10 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Approvals.Host.Tests.Review;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.ArtifactReview;
 
 /// <summary>The review view shows every artifact as numbered lines, with an index, on pages of a bounded size.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -1,10 +1,11 @@
 using Approvals.Application.Audit;
 using Approvals.Host.Operations.Commands;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Audit;
 
 /// <summary>The running service signs a root of its journal, writes it to the directory, and shows it to auditors.</summary>
 [Trait("Tier", "Exhaustive")]

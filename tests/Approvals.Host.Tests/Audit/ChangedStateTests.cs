@@ -1,8 +1,9 @@
 using System.Net;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Data.Sqlite;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Audit;
 
 /// <summary>Somebody changes an approval in the database, but not its journal. The service neither calls it verified any more, nor signs what it says.</summary>
 [Trait("Tier", "Exhaustive")]

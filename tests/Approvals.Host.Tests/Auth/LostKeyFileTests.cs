@@ -5,8 +5,8 @@ using Approvals.Application.Signing;
 using Approvals.Host.Health;
 using Approvals.Host.Operations.Commands;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.Extensions.DependencyInjection;
 

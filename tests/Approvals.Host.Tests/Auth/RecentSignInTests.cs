@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Host.Tests.TwoPerson;
 using Approvals.Testing;
 using static Approvals.Host.Tests.Accounts.LocalSite;

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Approvals.Domain.Requests;
-using Approvals.Host.Tests.Api.Support;
+using Approvals.Host.Tests.Support.Api;
 
-namespace Approvals.Host.Tests.Api;
+namespace Approvals.Host.Tests.Binding;
 
 /// <summary>Validation of request bodies and query names, and the errors in the response.</summary>
 public sealed class BodyTests(ApiHost host) : IClassFixture<ApiHost>

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
+using Approvals.Host.Tests.Support.Services;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Binding;
 
 /// <summary>Bodies as generated clients write them, with capitalized enum names and with null for unused fields.</summary>
 public sealed class GeneratedBodyTests(SqliteServices services) : IClassFixture<SqliteServices>

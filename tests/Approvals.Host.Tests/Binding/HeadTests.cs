@@ -1,8 +1,9 @@
 using System.Net.Http.Headers;
+using Approvals.Host.Tests.Support.Services;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Binding;
 
 /// <summary>HTTP HEAD requests to every route of the service.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -1,11 +1,11 @@
 using System.Net;
 using System.Net.WebSockets;
 using Approvals.Channels.Tests.Support;
-using Approvals.Host.Tests.Browser.Support;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Browsers;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Http.Binding;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.Binding;
 
 /// <summary>What depends on the real server, because the server in memory of other tests has no limits and no HTTP/2.</summary>
 [Collection(WithBrowserTestHost.Name)]

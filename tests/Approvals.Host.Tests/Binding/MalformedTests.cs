@@ -2,13 +2,13 @@ using System.Net.Http.Headers;
 using System.Text;
 using Approvals.Application.Reading;
 using Approvals.Domain.Requests;
-using Approvals.Host.Tests.Api.Support;
+using Approvals.Host.Tests.Support.Api;
 using Approvals.Http.Binding;
 using Approvals.Http.Errors;
 using Approvals.Http.Queries;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Api;
+namespace Approvals.Host.Tests.Binding;
 
 public sealed class MalformedTests(ApiHost host) : IClassFixture<ApiHost>
 {

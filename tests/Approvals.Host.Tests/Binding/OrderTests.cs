@@ -1,9 +1,9 @@
 using System.Text;
 using System.Text.Json;
 using Approvals.Domain;
-using Approvals.Host.Tests.Api.Support;
+using Approvals.Host.Tests.Support.Api;
 
-namespace Approvals.Host.Tests.Api;
+namespace Approvals.Host.Tests.Binding;
 
 /// <summary>The order of checks: an unknown caller gets 401 before the request is read, then malformed requests are refused, then the expensive checks run.</summary>
 public sealed class OrderTests(ApiHost host) : IClassFixture<ApiHost>

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.ChangeRequests;
 
 /// <summary>Request changes, Request again and the next request, without JavaScript.</summary>
 [Collection(WithBrowserTestHost.Name)]

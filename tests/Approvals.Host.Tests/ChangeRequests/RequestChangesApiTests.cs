@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Redeeming;
+using Approvals.Host.Tests.Support.Services;
 
-namespace Approvals.Host.Tests.Suggestions;
+namespace Approvals.Host.Tests.ChangeRequests;
 
 public sealed class RequestChangesApiTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemTests.Nodes>
 {

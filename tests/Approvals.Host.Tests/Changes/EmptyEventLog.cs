@@ -1,6 +1,6 @@
 using Approvals.Application.Changes;
 
-namespace Approvals.Host.Tests.Api.Streaming;
+namespace Approvals.Host.Tests.Changes;
 
 internal sealed class EmptyEventLog : IEventLog
 {

@@ -2,11 +2,11 @@ using System.Net;
 using System.Text.Json;
 using Approvals.Api.Audit;
 using Approvals.Domain.Principals;
-using Approvals.Host.Tests.Api.Support;
+using Approvals.Host.Tests.Support.Api;
 using Approvals.Http.Authentication;
 using Microsoft.AspNetCore.Http;
 
-namespace Approvals.Host.Tests.Api;
+namespace Approvals.Host.Tests.Changes;
 
 public sealed class EventStreamTests : IDisposable
 {

@@ -1,7 +1,8 @@
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Changes;
 
 [Collection(WithPostgresServices.Name)]
 [Trait("Tier", "Exhaustive")]

@@ -1,4 +1,6 @@
-namespace Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
+
+namespace Approvals.Host.Tests.Changes;
 
 [Collection(WithSqliteServices.Name)]
 public sealed class SqliteStreamTests(SqliteServices services) : StreamTests(services)

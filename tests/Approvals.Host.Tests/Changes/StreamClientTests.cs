@@ -4,7 +4,7 @@ using Approvals.Domain.Inbox;
 using Approvals.Domain.Principals;
 using Some = Approvals.Testing.Some;
 
-namespace Approvals.Host.Tests.Api.Streaming;
+namespace Approvals.Host.Tests.Changes;
 
 public sealed class StreamClientTests
 {

@@ -7,12 +7,12 @@ using Approvals.Application.Changes;
 using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Domain.Principals;
-using Approvals.Host.Tests.Api.Support;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Api;
 using Approvals.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace Approvals.Host.Tests.Api.Streaming;
+namespace Approvals.Host.Tests.Changes;
 
 /// <summary>Which clients get an event, and which have to read everything again.</summary>
 public sealed class StreamHubTests : IAsyncLifetime

@@ -17,7 +17,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging.Abstractions;
 using Channel = System.Threading.Channels.Channel;
 
-namespace Approvals.Host.Tests.Api.Streaming;
+namespace Approvals.Host.Tests.Changes;
 
 /// <summary>When a session sends which messages, and with which positions.</summary>
 public sealed class StreamSessionTests : IAsyncLifetime

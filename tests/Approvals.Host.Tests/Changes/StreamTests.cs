@@ -1,7 +1,8 @@
 using System.Net.WebSockets;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Changes;
 
 public abstract class StreamTests(SharedServices services)
 {

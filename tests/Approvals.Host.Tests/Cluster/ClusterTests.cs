@@ -1,11 +1,12 @@
 using System.Text.Json;
 using Approvals.Actors;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Options;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Cluster;
 
 /// <summary>Two nodes in this process, on one PostgreSQL database. A test that drains or stops a node starts a third one.</summary>
 [Trait("Tier", "Exhaustive")]

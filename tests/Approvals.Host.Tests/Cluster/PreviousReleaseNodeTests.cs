@@ -1,12 +1,13 @@
 using System.Text.Json.Nodes;
 using Approvals.Application.Cluster;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Http.Errors;
 using Approvals.Storage.Migrations;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Cluster;
 
 /// <summary>A row in <c>cluster_nodes</c> stands for a running node of the previous release.</summary>
 [Trait("Tier", "Exhaustive")]

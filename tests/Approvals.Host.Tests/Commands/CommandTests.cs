@@ -1,9 +1,9 @@
 using System.Net;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Host.Tests.Api.Support;
+using Approvals.Host.Tests.Support.Api;
 
-namespace Approvals.Host.Tests.Api;
+namespace Approvals.Host.Tests.Commands;
 
 public sealed class CommandTests : IDisposable
 {

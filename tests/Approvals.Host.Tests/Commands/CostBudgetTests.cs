@@ -3,7 +3,7 @@ using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 using Xunit.Abstractions;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Commands;
 
 /// <summary>Counts the work of the <see cref="CostScenario"/>, so that a feature has to state what it adds to every request.</summary>
 /// <remarks>The tests run alone, because allocations are counted for the whole process.</remarks>

@@ -1,4 +1,4 @@
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Commands;
 
 /// <summary>
 /// Combines the counts of identical requests. An item's cost is its median, because a few requests coincide with work that depends on

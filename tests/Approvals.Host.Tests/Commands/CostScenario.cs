@@ -14,12 +14,13 @@ using Approvals.Channels.Deliveries;
 using Approvals.Domain.Notifications;
 using Approvals.Host.Health;
 using Approvals.Host.Operations;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Commands;
 
 /// <summary>
 /// Runs one create, two votes and a wait on PostgreSQL, including their notifications. Periodic work is stopped, because its share

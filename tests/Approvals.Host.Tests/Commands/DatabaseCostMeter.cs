@@ -1,6 +1,6 @@
 using Npgsql;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Commands;
 
 /// <summary>Counts the rows, index entries and statements of a database, on a server with the <see cref="ServerSettings"/>.</summary>
 internal sealed class DatabaseCostMeter(string connectionString) : IAsyncDisposable

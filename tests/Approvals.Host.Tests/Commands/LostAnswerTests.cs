@@ -1,7 +1,8 @@
 using System.Text.Json;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Commands;
 
 /// <summary>
 /// The connection to the database breaks during a commit. The service does not know the outcome and returns 503. The repeated request has exactly

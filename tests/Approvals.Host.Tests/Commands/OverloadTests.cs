@@ -1,9 +1,10 @@
 using Approvals.Actors;
 using Approvals.Actors.Gateway;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Commands;
 
 /// <summary>More requests arrive than a node takes, because its database is slow.</summary>
 [Collection(WithBreakableDatabase.Name)]

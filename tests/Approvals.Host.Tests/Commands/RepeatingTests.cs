@@ -1,9 +1,9 @@
 using System.Net;
 using Approvals.Application.Journal;
 using Approvals.Application.Notifications;
-using Approvals.Host.Tests.Api.Support;
+using Approvals.Host.Tests.Support.Api;
 
-namespace Approvals.Host.Tests.Api;
+namespace Approvals.Host.Tests.Commands;
 
 /// <summary>Repeated requests with and without an idempotency key, and batches.</summary>
 public sealed class RepeatingTests : IDisposable

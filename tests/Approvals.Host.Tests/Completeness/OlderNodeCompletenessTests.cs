@@ -10,7 +10,7 @@ using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Host.Tests.Api.Support;
+using Approvals.Host.Tests.Support.Api;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Completeness;

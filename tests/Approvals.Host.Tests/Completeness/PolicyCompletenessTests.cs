@@ -3,7 +3,7 @@ using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.NamedPolicies.Fields;
 using Approvals.Domain.Requests;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Http.Addresses;
 using Approvals.Testing;
 using Approvals.Web.NamedPolicies;

@@ -3,7 +3,7 @@ using Approvals.Domain.Principals;
 using Approvals.Facts.Summary;
 using Approvals.Web.Components;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Components;
 
 public sealed class SentenceTests
 {

@@ -1,6 +1,6 @@
 using Approvals.Host.Operations.Commands;
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Storage;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -4,11 +4,11 @@ using System.Text.Json;
 using Approvals.Application.ConfirmLinks;
 using Approvals.Channels.Email;
 using Approvals.Domain.Principals;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.Inbound;
+namespace Approvals.Host.Tests.ConfirmLinks;
 
 /// <summary>Confirm links (<c>/r/TOKEN</c>), with which the recipient of an email decides an approval.</summary>
 public sealed class ConfirmationTests(ConfirmationTests.Services services) : IClassFixture<ConfirmationTests.Services>

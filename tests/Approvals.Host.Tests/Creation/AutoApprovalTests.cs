@@ -1,7 +1,8 @@
 using System.Text.Json;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Creation;
 
 /// <summary>Whether the conditions of a request approve it, or people are asked because they are false or cannot be judged.</summary>
 [Collection(WithSqliteServices.Name)]

@@ -1,9 +1,9 @@
 using System.Net;
 using Approvals.Application.Changes;
 using Approvals.Domain;
-using Approvals.Host.Tests.Api.Support;
+using Approvals.Host.Tests.Support.Api;
 
-namespace Approvals.Host.Tests.Api;
+namespace Approvals.Host.Tests.Decisions;
 
 /// <summary>A wait that begins while the node still has the committed state in memory postpones its read, but never answers from that state.</summary>
 public sealed class WaitingAfterCreateTests : IDisposable

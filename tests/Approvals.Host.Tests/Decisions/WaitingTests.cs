@@ -1,7 +1,7 @@
 using System.Net;
-using Approvals.Host.Tests.Api.Support;
+using Approvals.Host.Tests.Support.Api;
 
-namespace Approvals.Host.Tests.Api;
+namespace Approvals.Host.Tests.Decisions;
 
 /// <summary>Waiting for a decision with long polling, and the gate for programs that check a status code.</summary>
 public sealed class WaitingTests : IDisposable

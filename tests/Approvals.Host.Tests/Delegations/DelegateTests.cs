@@ -4,11 +4,11 @@ using Approvals.Application.Preferences;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.Informed;
+namespace Approvals.Host.Tests.Delegations;
 
 /// <summary>What delegates, replaced approvers and notified users read, and who holds the vote.</summary>
 [Trait("Tier", "Exhaustive")]

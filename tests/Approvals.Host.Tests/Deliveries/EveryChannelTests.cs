@@ -5,10 +5,10 @@ using Approvals.Channels.Tests.Discord;
 using Approvals.Channels.Tests.Email;
 using Approvals.Channels.Tests.Slack;
 using Approvals.Channels.Tests.Support;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Inbound;
+namespace Approvals.Host.Tests.Deliveries;
 
 /// <summary>
 /// The whole service with a mail server, Slack, a webhook, a Teams workflow and Discord. Each of them is real software or a fake that is as strict.

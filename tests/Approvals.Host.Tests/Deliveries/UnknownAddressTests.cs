@@ -3,12 +3,13 @@ using Approvals.Application.Callers;
 using Approvals.Application.ConfirmLinks;
 using Approvals.Channels.Email;
 using Approvals.Domain.Principals;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Groups;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.Inbound;
+namespace Approvals.Host.Tests.Deliveries;
 
 /// <summary>Email addresses that no sign-in has shown, as recipients and as voters.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -1,8 +1,8 @@
 using Approvals.Host.Demo;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Http.Authentication.Tokens;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.Demo;
 
 public sealed class DemoTests
 {

@@ -1,4 +1,4 @@
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Deploy;

@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 using System.Text;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Deploy;

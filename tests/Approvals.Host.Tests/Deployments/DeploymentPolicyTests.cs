@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 using static Approvals.Host.Tests.Deployments.DeploymentServers;
 
 namespace Approvals.Host.Tests.Deployments;

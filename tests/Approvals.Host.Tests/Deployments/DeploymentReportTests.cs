@@ -2,9 +2,9 @@ using System.IO.Compression;
 using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Operations;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using static Approvals.Host.Tests.Deployments.DeploymentServers;
 

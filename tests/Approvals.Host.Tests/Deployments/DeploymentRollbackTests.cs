@@ -1,5 +1,5 @@
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using static Approvals.Host.Tests.Deployments.DeploymentServers;
 
 namespace Approvals.Host.Tests.Deployments;

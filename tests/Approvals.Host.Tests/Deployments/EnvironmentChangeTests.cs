@@ -1,7 +1,7 @@
 using System.Reflection;
 using Approvals.Application.Journal;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using static Approvals.Host.Tests.Deployments.DeploymentServers;

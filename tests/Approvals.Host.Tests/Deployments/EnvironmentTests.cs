@@ -1,6 +1,5 @@
 using System.Buffers.Text;
 using System.Text.Json;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
 using static Approvals.Host.Tests.Deployments.DeploymentServers;
 

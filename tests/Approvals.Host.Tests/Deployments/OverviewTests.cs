@@ -3,8 +3,8 @@ using Approvals.Application.AdminLog;
 using Approvals.Application.Deployments;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Microsoft.Extensions.DependencyInjection;
 using static Approvals.Host.Tests.Deployments.DeploymentServers;
 

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using static Approvals.Host.Tests.Deployments.DeploymentServers;
 
 namespace Approvals.Host.Tests.Deployments;

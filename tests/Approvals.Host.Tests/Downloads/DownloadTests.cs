@@ -1,5 +1,5 @@
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Deploy;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using Approvals.Web.Downloads;
 using Microsoft.Extensions.DependencyInjection;

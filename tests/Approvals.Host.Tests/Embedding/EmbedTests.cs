@@ -1,7 +1,7 @@
 using System.Net.Http.Json;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.Embedding;
 
 /// <summary>Approval cards in another application: who gets an embed token, and which requests the token allows.</summary>
 public sealed class EmbedTests : IClassFixture<EmbedTests.Portal>

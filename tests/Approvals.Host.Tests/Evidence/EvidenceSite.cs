@@ -1,9 +1,9 @@
 using System.IO.Compression;
 using System.Text.Json;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Scim;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
 namespace Approvals.Host.Tests.Evidence;
 

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Approvals.Application.Cluster;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using static Approvals.Host.Tests.Evidence.EvidenceSite;

@@ -2,7 +2,7 @@ using System.Reflection;
 using System.Text.Json;
 using Approvals.Application.Reading;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using static Approvals.Host.Tests.Evidence.EvidenceSite;
 

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Text.Json;
 using Approvals.Application.Exports;
 
-namespace Approvals.Host.Tests.Api;
+namespace Approvals.Host.Tests.Exports;
 
 /// <summary>
 /// Fields of the history as CSV: a CSV reader finds each field whole, and a spreadsheet executes no field as a formula, whichever separator it uses.

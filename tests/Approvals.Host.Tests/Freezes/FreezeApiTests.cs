@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Redeeming;
+using Approvals.Host.Tests.Support.Services;
 
 namespace Approvals.Host.Tests.Freezes;
 

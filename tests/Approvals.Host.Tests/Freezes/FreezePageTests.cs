@@ -1,9 +1,9 @@
 using System.Net;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Freezes;
 
 /// <summary>Freezes and start times on the pages, without JavaScript.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -1,9 +1,10 @@
 using System.Text.Json;
 using Approvals.Channels;
-using Approvals.Host.Tests.Restoring;
+using Approvals.Host.Tests.Restores;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Freezes;
 
 [Trait("Tier", "Exhaustive")]
 public sealed class FrozenWebhookTests

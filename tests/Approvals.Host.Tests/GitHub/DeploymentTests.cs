@@ -1,5 +1,5 @@
 using Approvals.Channels.GitHub;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.GitHub;

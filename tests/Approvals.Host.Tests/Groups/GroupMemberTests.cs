@@ -10,14 +10,14 @@ using Approvals.Channels.Slack;
 using Approvals.Channels.Tests.Slack;
 using Approvals.Host.Configuration;
 using Approvals.Host.Operations.Commands;
-using Approvals.Host.Tests.Browser.Support;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Browsers;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Storage;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.Inbound;
+namespace Approvals.Host.Tests.Groups;
 
 /// <summary>The messages that members get from a new installation with email and Slack, and the votes that they cast from them.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using Approvals.Channels.Tests.Slack;
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Scim;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using static Approvals.Host.Tests.Accounts.LocalSite;
 

@@ -1,5 +1,5 @@
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
 namespace Approvals.Host.Tests.Groups;
 

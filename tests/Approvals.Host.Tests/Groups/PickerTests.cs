@@ -1,6 +1,6 @@
 using System.Net;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using Approvals.Web.PolicyEditor;
 

@@ -7,12 +7,12 @@ using Approvals.Channels.Email;
 using Approvals.Channels.Slack;
 using Approvals.Channels.Tests.Slack;
 using Approvals.Domain.Principals;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.Inbound;
+namespace Approvals.Host.Tests.Groups;
 
 /// <summary>A user loses a group, on two nodes and through several channels. Only the groups of the newest token count. Each test has its own user.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -1,6 +1,6 @@
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.Guards;
 
 /// <summary>CORS: pages of the origins that the operator lists may call the API with a token, and never with the cookie.</summary>
 [Collection(WithBrowserTestHost.Name)]

@@ -1,10 +1,10 @@
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Http.Binding;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Routing.Patterns;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.Guards;
 
 /// <summary>Forms that exceed a limit, or that arrive without their cookie, on the real web server.</summary>
 [Collection(WithBrowserTestHost.Name)]

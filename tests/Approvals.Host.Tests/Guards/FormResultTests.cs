@@ -1,10 +1,10 @@
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Web.Review;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.Forms;
+namespace Approvals.Host.Tests.Guards;
 
 /// <summary>Finds every form, and checks that it reports success only while its effect holds.</summary>
 [Trait("Tier", "Exhaustive")]

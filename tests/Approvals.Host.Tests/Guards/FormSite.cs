@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Forms;
+namespace Approvals.Host.Tests.Guards;
 
 /// <summary>A server with one signed-in operator, who also requests and approves.</summary>
 public sealed class FormSite : IAsyncLifetime

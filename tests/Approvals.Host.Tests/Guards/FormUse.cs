@@ -1,4 +1,4 @@
-namespace Approvals.Host.Tests.Forms;
+namespace Approvals.Host.Tests.Guards;
 
 /// <summary>One use of a form: where it is, what is typed into it, and how to observe and undo its effect.</summary>
 /// <param name="Page">The page that has the form. Its hidden fields and defaults are sent as a browser sends them.</param>

@@ -1,8 +1,8 @@
 using System.Net.Http.Json;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.Guards;
 
 /// <summary>The security headers of the responses.</summary>
 [Collection(WithBrowserTestHost.Name)]

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Forms;
+namespace Approvals.Host.Tests.Guards;
 
 /// <summary>The forms of operators, by route. A word after the route distinguishes several uses of one form.</summary>
 internal static class OperatorForms

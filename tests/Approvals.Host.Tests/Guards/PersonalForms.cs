@@ -1,4 +1,4 @@
-namespace Approvals.Host.Tests.Forms;
+namespace Approvals.Host.Tests.Guards;
 
 /// <summary>The forms for a person's own settings, by route.</summary>
 internal static class PersonalForms

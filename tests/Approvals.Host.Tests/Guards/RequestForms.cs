@@ -1,4 +1,4 @@
-namespace Approvals.Host.Tests.Forms;
+namespace Approvals.Host.Tests.Guards;
 
 /// <summary>The forms that create or change a request, by route.</summary>
 internal static class RequestForms

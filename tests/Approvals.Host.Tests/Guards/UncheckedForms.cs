@@ -1,4 +1,4 @@
-namespace Approvals.Host.Tests.Forms;
+namespace Approvals.Host.Tests.Guards;
 
 /// <summary>The forms that cannot report an effect that has been undone, with the reason. Their features' tests cover them.</summary>
 internal static class UncheckedForms

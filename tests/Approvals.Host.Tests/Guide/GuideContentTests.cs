@@ -1,11 +1,11 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Deploy;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Http.Addresses;
 using Approvals.Web.Guide;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Guide;
 
 /// <summary>A reader of the hosted manual needs no checkout: linked guides and files are hosted, and code can be copied.</summary>
 [Collection(WithBrowserTestHost.Name)]

@@ -2,7 +2,7 @@ using Approvals.Http.Addresses;
 using Approvals.Web.Guide;
 using Xunit.Abstractions;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Guide;
 
 /// <summary>Searches in everyday words and with typing errors, judged by the section that answers each.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -1,7 +1,7 @@
 using Approvals.Http.Addresses;
 using Approvals.Web.Guide;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Guide;
 
 /// <summary>Ordinary questions, as people type them into the search of the built-in guide.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -1,6 +1,6 @@
 using Approvals.Web.Guide;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Guide;
 
 /// <summary>Tests the search rules on small pages, independently of the manual's wording.</summary>
 public sealed class GuideSearchTests

@@ -1,15 +1,15 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Deploy;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Browsers;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Http.Addresses;
 using Approvals.Http.Errors;
 using Approvals.Storage;
 using Approvals.Testing;
 using Approvals.Web.Guide;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Guide;
 
 /// <summary>The documentation as the service shows it.</summary>
 [Collection(WithBrowserTestHost.Name)]

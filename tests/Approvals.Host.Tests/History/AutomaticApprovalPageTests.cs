@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.History;
 
 /// <summary>History and Statistics hide automatic approvals by default.</summary>
 [Collection(WithBrowserTestHost.Name)]

@@ -1,10 +1,10 @@
 using System.Net;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using static Approvals.Host.Tests.Accounts.LocalSite;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.History;
 
 /// <summary>History and Statistics for a team that has an expense form and no workflows.</summary>
 [Trait("Tier", "Exhaustive")]

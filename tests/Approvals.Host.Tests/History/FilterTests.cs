@@ -1,8 +1,8 @@
 using System.Net;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.History;
 
 /// <summary>
 /// Filter values in page addresses. When a page cannot read a value, it still shows the list without this filter and names the value.

@@ -1,7 +1,7 @@
 using System.Net;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.History;
 
 /// <summary>The History, Statistics, Audit and System status pages.</summary>
 [Collection(WithBrowserTestHost.Name)]

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json.Nodes;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.History;
 
 /// <summary>Filters, search and user-supplied text on the pages for requesters, operators and auditors.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -3,7 +3,7 @@ using Approvals.Domain.Preferences;
 using Approvals.Web.History;
 using Microsoft.AspNetCore.Http;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.History;
 
 public sealed class StatusFilterTests
 {

@@ -1,8 +1,8 @@
 using System.Text.Json;
-using Approvals.Host.Tests.Api.Support;
+using Approvals.Host.Tests.Support.Api;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Api;
+namespace Approvals.Host.Tests.Hooks;
 
 /// <summary>Agents that send their hooks over HTTP.</summary>
 public sealed class HookTests : IDisposable

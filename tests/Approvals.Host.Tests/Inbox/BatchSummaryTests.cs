@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Components.Web;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Inbox;
 
 /// <summary>What the page says after a decision on several requests.</summary>
 public sealed class BatchSummaryTests

@@ -1,7 +1,7 @@
 using System.Net;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Inbox;
 
 /// <summary>Inbox rows, the first page of each role, and the way back from a request to its list.</summary>
 [Collection(WithBrowserTestHost.Name)]

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text.RegularExpressions;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Keys;
 
 /// <summary>The page on which operators make and revoke API keys.</summary>
 [Collection(WithBrowserTestHost.Name)]

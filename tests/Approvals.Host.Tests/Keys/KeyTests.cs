@@ -1,9 +1,10 @@
 using System.Net.WebSockets;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Keys;
 
 /// <summary>API keys, which operators create and revoke over HTTP.</summary>
 public abstract class KeyTests(SharedServices services)

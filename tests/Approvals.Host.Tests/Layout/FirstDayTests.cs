@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using Approvals.Host.Tests.Accounts;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Layout;
 
 /// <summary>A new installation shows only what a small team needs.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -1,11 +1,11 @@
 using System.Net;
 using Approvals.Application.Deliveries;
 using Approvals.Application.Health;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Http.Cluster;
 using Approvals.Web.Cluster;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Layout;
 
 /// <summary>What the pages for operators begin with.</summary>
 [Collection(WithBrowserTestHost.Name)]

@@ -1,7 +1,7 @@
 using System.Text;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.Mcp;
 
 /// <summary>Requests to the MCP endpoint that no MCP client sends.</summary>
 [Collection(WithBrowserTestHost.Name)]

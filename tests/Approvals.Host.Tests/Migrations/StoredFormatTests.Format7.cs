@@ -1,9 +1,10 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
+using Approvals.Host.Tests.Support.Services;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Migrations;
 
 /// <summary>Uses the holds, starters, silent stages and passkeys that version 0.5.0 stored.</summary>
 public sealed partial class StoredFormatTests

@@ -1,7 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Approvals.Host.Tests.Support.Services;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Migrations;
 
 /// <summary>Uses the starts, concurrency groups and releases that version 0.6.0 stored.</summary>
 public sealed partial class StoredFormatTests

@@ -1,6 +1,7 @@
 using System.Text.Json;
+using Approvals.Host.Tests.Support.Services;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Migrations;
 
 /// <summary>Uses the attempts, sources, replacements, fixed inputs and comments that version 0.7.0 stored.</summary>
 public sealed partial class StoredFormatTests

@@ -8,14 +8,15 @@ using Approvals.Channels.Email;
 using Approvals.Channels.Tests.Support;
 using Approvals.Host.Operations.Commands;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Browsers;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Storage;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Migrations;
 
 /// <summary>
 /// Opens databases that released versions made, and asks everything again that those were asked. Answers may have new fields, and are the same otherwise.

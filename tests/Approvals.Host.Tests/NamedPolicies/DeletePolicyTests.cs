@@ -1,6 +1,6 @@
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.NamedPolicies;
 
 [Collection(WithBrowserTestHost.Name)]
 public sealed class DeletePolicyTests(SharedBrowserTestHost shared)

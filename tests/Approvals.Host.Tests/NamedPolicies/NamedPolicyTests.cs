@@ -9,11 +9,13 @@ using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using ModelContextProtocol.Client;
+using Approval = Approvals.Host.Tests.Support.Services.Approval;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.NamedPolicies;
 
 /// <summary>Who asks does not choose the rules: what a requester under a named policy tries, and what becomes of what they asked.</summary>
 public abstract class NamedPolicyTests(SharedServices services)

@@ -2,10 +2,11 @@ using System.Net;
 using Approvals.Application.Announcements;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.NamedPolicies;
 
 public abstract class PolicyAnnouncementTests(SharedServices services)
 {

@@ -1,8 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Domain.Audit;
+using Approvals.Host.Tests.Support.Services;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.NamedPolicies;
 
 /// <summary>Named policies, which operators write over HTTP.</summary>
 public abstract class PolicyApiTests(SharedServices services)

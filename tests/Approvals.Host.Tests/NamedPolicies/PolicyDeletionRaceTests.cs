@@ -5,10 +5,11 @@ using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.Redeeming;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.NamedPolicies;
 
 [Trait("Tier", "Exhaustive")]
 public sealed class PolicyDeletionRaceTests

@@ -4,10 +4,10 @@ using Approvals.Domain;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.NamedPolicies;
 
 /// <summary>The pages of named policies, and what the pages of an approval say about its policy, who started the run, and what became of the approval.</summary>
 [Collection(WithBrowserTestHost.Name)]

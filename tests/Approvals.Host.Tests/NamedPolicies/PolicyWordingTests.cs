@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.NamedPolicies;
 
 /// <summary>How the policy pages describe requesters, complex rules, facts, forms and examples.</summary>
 [Collection(WithBrowserTestHost.Name)]

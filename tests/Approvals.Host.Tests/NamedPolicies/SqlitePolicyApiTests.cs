@@ -1,4 +1,6 @@
-namespace Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
+
+namespace Approvals.Host.Tests.NamedPolicies;
 
 [Collection(WithSqliteServices.Name)]
 public sealed class SqlitePolicyApiTests(SqliteServices services) : PolicyApiTests(services);

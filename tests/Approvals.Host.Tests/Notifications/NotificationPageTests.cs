@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Http.Json;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Notifications;
 
 /// <summary>What the list of notifications says, and what counts as read.</summary>
 [Collection(WithBrowserTestHost.Name)]

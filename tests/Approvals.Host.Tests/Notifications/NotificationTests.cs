@@ -1,6 +1,7 @@
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Notifications;
 
 /// <summary>Notifications over HTTP, on both databases. Some tests have the names of the acceptance tests of the first version.</summary>
 public abstract class NotificationTests

@@ -1,10 +1,10 @@
 using Approvals.Application.Deliveries;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.Informed;
+namespace Approvals.Host.Tests.Notifications;
 
 /// <summary>The people who should hear of an event do, and nobody else.</summary>
 [Trait("Tier", "Exhaustive")]

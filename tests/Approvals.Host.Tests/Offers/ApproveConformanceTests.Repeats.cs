@@ -63,7 +63,7 @@ public sealed partial class ApproveConformanceTests
         var context = SqlRun("UPDATE targets SET name = 'policy' WHERE id = 1;");
         var staging = await places.CreateUnderPolicyAsync(context, []);
         await places.VoteAsync(staging, "approve", new { });
-        var requester = EndToEnd.User.Of("policy-ci@example.com", ["requester"]);
+        var requester = Support.Services.User.Of("policy-ci@example.com", ["requester"]);
         await places.ActAsAsync(requester.Token, staging, "result", new { outcome = "succeeded" });
 
         var production = await places.CreateUnderPolicyAsync(context, []);
@@ -87,7 +87,7 @@ public sealed partial class ApproveConformanceTests
     [InlineData("purchases")]
     public async Task Request_that_a_person_repeats_without_a_policy_names_the_earlier_approval(string? workflowId)
     {
-        var person = EndToEnd.User.Of("rita@example.com", ["requester"]).Token;
+        var person = Support.Services.User.Of("rita@example.com", ["requester"]).Token;
         var body = new { title = "Buy a laptop", approvers = Ann, workflowId, context = new { order = $"laptop-{workflowId}" } };
         await places.VoteAsync(await places.CreateAsAsync(person, body), "approve", new { });
 

@@ -14,7 +14,7 @@ using Approvals.Channels.Tests.Slack;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -205,7 +205,8 @@ public sealed class ApprovePlaces : IAsyncLifetime
     private Output ReadEmail(string place, OutgoingMessage message)
     {
         var content = new EmailContent(Templates, Links, new ChannelsOptions());
-        var mail = content.Write(message, new ConfirmLinks("https://example.com/yes", "https://example.com/no"), CancellationToken.None);
+        var links = new Channels.Templates.Model.ConfirmLinks("https://example.com/yes", "https://example.com/no");
+        var mail = content.Write(message, links, CancellationToken.None);
         var body = place == EmailText ? mail.Text : mail.Html;
         var output = ReadHtml(body, "example.com/yes", "example.com/no");
         return place == EmailText ? output with { Text = body } : output;

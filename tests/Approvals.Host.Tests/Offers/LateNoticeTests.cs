@@ -1,7 +1,7 @@
 using Approvals.Host.Tests.Accounts;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Informed;
+namespace Approvals.Host.Tests.Offers;
 
 /// <summary>A notice that appears while a page is open holds the approval once.</summary>
 [Trait("Tier", "Exhaustive")]

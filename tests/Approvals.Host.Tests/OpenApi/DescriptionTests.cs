@@ -14,14 +14,14 @@ using Approvals.Domain.Creation;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Host.Tests.Api.Support;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Api;
 using Approvals.Http.Binding;
 using Approvals.Testing;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.Api;
+namespace Approvals.Host.Tests.OpenApi;
 
 /// <summary>The OpenAPI document, its examples and the documentation pages.</summary>
 public sealed class DescriptionTests(ApiHost host) : IClassFixture<ApiHost>

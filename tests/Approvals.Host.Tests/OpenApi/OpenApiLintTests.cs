@@ -1,8 +1,8 @@
 using Approvals.Host.Tests.Deploy;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Storage;
 
-namespace Approvals.Host.Tests.Api;
+namespace Approvals.Host.Tests.OpenApi;
 
 /// <summary>Lints the OpenAPI document with Redocly, because client generators reject a document that breaks the specification.</summary>
 [Trait("Tier", "Lint")]

@@ -2,13 +2,14 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Api.OpenApi;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.OpenApi;
 
 /// <summary>Compares the OpenAPI document with the running service: the responses of every operation must match their schemas.</summary>
 [Trait("Tier", "Exhaustive")]
-public sealed class DescriptionTests(SqliteServices services) : IClassFixture<SqliteServices>, IAsyncLifetime
+public sealed class ResponseSchemaTests(SqliteServices services) : IClassFixture<SqliteServices>, IAsyncLifetime
 {
     /// <summary>Signals all sessions first and then waits for them together, because pg_terminate_backend would wait 100 ms for each one.</summary>
     private const string EndSessions = """

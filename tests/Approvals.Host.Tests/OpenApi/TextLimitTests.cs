@@ -1,7 +1,8 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Approvals.Host.Tests.Support.Services;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.OpenApi;
 
 /// <summary>Sends a long text in each field of each body that the OpenAPI document describes, and compares the refusal with the document.</summary>
 public sealed partial class TextLimitTests

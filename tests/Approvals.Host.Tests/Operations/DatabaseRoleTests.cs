@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Approvals.Host.Operations.Commands;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Deploy;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Operations;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Approvals.Application.Cluster;
 using Approvals.Host.Operations;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;

@@ -7,7 +7,7 @@ using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 using Approvals.Host.Operations.Commands;
 using Approvals.Host.Tests.Deploy;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Migrations;
 using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Data.Sqlite;

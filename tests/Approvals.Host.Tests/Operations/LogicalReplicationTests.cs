@@ -1,7 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
 using Approvals.Application.Maintenance;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Migrations;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;

@@ -1,8 +1,9 @@
 using System.Text.Json;
 using Approvals.Channels.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Operations;
 
 [Trait("Tier", "Exhaustive")]
 public sealed class OperatorTests(OperatorTests.RunningService running) : IClassFixture<OperatorTests.RunningService>

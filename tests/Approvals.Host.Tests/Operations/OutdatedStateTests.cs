@@ -1,7 +1,7 @@
 using Approvals.Application.Maintenance;
 using Approvals.Host.Operations.Commands;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;

@@ -2,9 +2,9 @@ using System.Net;
 using System.Text.Json.Nodes;
 using Approvals.Host.Configuration;
 using Approvals.Host.Operations.Commands;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Scim;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 
 namespace Approvals.Host.Tests.Operations;
 

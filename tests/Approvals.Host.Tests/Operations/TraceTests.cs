@@ -3,8 +3,8 @@ using System.Diagnostics;
 using Approvals.Application.Cluster;
 using Approvals.Channels.Tests.Support;
 using Approvals.Host.Operations;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 

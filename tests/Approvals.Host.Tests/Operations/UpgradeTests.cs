@@ -1,6 +1,7 @@
 using Approvals.Host.Operations.Commands;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Migrations;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Data.Sqlite;
 

@@ -2,7 +2,7 @@ using System.Text.Json;
 using Approvals.Host.Tests.Accounts;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Informed;
+namespace Approvals.Host.Tests.OutOfOffice;
 
 /// <summary>No request waits silently for someone who is away or has left.</summary>
 public sealed class AbsenceTests

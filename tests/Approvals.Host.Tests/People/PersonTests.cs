@@ -1,6 +1,7 @@
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.People;
 
 /// <summary>People with several names, over HTTP and on both databases: tokens with an issuer and a verified address beside those that say only a name.</summary>
 public abstract class PersonTests(SharedServices services)

@@ -1,9 +1,10 @@
 using System.Text.Json;
 using Approvals.Application.PersonalData;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.PersonalData;
 
 /// <summary>Operators export and erase everything about a person, and old approvals are erased by themselves.</summary>
 public abstract class PersonalDataTests(SharedServices services)

@@ -2,7 +2,7 @@ using Approvals.Domain.Conditions;
 using Approvals.Domain.Requests;
 using Approvals.Web.PolicyEditor;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>The type of the value in a comparison that an operator types.</summary>
 public sealed class ComparisonFieldsTests

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>An operator who edits one policy without JavaScript.</summary>
 internal sealed partial class EditorSession(BrowserClient root, string name) : IDisposable

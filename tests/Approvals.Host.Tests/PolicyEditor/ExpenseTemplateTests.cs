@@ -1,7 +1,7 @@
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>The Expense template in a team that has one finance person and no managers.</summary>
 public sealed class ExpenseTemplateTests

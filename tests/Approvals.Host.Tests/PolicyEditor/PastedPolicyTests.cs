@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>The JSON view of the policy editor accepts what a JSON policy file can contain.</summary>
 [Collection(WithBrowserTestHost.Name)]

@@ -1,6 +1,6 @@
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>Changes that reach a policy from elsewhere while it is open in the editor.</summary>
 [Collection(WithBrowserTestHost.Name)]

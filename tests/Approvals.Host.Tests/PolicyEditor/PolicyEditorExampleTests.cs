@@ -1,6 +1,6 @@
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>Examples, escalation, command lists and saving in the policy form.</summary>
 [Collection(WithBrowserTestHost.Name)]

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>Which stages, form fields and options the editor opens.</summary>
 [Collection(WithBrowserTestHost.Name)]

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>The policy editor, without JavaScript.</summary>
 [Collection(WithBrowserTestHost.Name)]

@@ -1,6 +1,6 @@
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>Try it in the policy editor.</summary>
 [Collection(WithBrowserTestHost.Name)]

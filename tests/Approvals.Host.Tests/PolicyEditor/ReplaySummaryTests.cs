@@ -10,7 +10,7 @@ using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 using Approvals.Web.PolicyEditor;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>The sample of past requests on which the policy editor replays a draft.</summary>
 public sealed class ReplaySummaryTests

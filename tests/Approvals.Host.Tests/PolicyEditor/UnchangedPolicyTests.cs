@@ -1,11 +1,11 @@
 using System.Text.Json.Nodes;
 using Approvals.Domain.NamedPolicies.Examples;
 using Approvals.Domain.Requests;
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Completeness;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Web.PolicyEditor;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>Saving a policy in the editor without an edit keeps its rules and its version.</summary>
 [Trait("Tier", "Exhaustive")]

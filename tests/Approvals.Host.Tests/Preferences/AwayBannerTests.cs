@@ -1,8 +1,8 @@
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Preferences;
 
 [Trait("Tier", "Exhaustive")]
 public sealed class AwayBannerTests

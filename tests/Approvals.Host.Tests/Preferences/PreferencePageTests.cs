@@ -3,10 +3,10 @@ using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Domain.Preferences;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.Preferences;
 
 /// <summary>Preferences: the API and the form save every field and return it unchanged.</summary>
 [Collection(WithBrowserTestHost.Name)]

@@ -1,10 +1,10 @@
 using Approvals.Application.People;
 using Approvals.Application.Preferences;
 using Approvals.Domain.Preferences;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.Preferences;
 
 /// <summary>Two tabs save the settings at the same moment.</summary>
 [Trait("Tier", "Exhaustive")]

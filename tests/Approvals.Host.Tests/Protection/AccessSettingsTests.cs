@@ -2,7 +2,7 @@ using Approvals.Host.Health;
 using Approvals.Host.Tests.Health;
 using Xunit.Abstractions;
 
-namespace Approvals.Host.Tests.Administration;
+namespace Approvals.Host.Tests.Protection;
 
 [Trait("Tier", "Exhaustive")]
 public sealed class AccessSettingsTests(ITestOutputHelper output)

@@ -8,11 +8,11 @@ using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
-using Approvals.Host.Tests.Pages;
+using Approvals.Host.Tests.PolicyEditor;
+using Approvals.Host.Tests.Support.Browsers;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.Administration;
+namespace Approvals.Host.Tests.Protection;
 
 /// <summary>A name that an earlier version stored keeps working, although it is refused as a new name.</summary>
 [Trait("Tier", "Exhaustive")]

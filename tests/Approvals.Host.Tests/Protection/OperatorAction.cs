@@ -1,6 +1,6 @@
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Administration;
+namespace Approvals.Host.Tests.Protection;
 
 /// <param name="IsProtected">True if two-person administration delays the action.</param>
 /// <param name="Types">The types of the entries that the action logs.</param>

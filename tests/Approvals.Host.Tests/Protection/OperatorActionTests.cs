@@ -3,11 +3,11 @@ using Approvals.Application.Cluster;
 using Approvals.Application.Protection;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.Administration;
+namespace Approvals.Host.Tests.Protection;
 
 /// <summary>Finds every write that needs the operator role, and checks that it is classified and logged.</summary>
 public sealed class OperatorActionTests

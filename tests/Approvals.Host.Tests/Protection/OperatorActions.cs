@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Administration;
+namespace Approvals.Host.Tests.Protection;
 
 /// <summary>Classifies every write that only operators can make, and shows how to make it.</summary>
 internal sealed partial class OperatorActions(LocalSite site, BrowserClient browser, bool usesCookie = false)

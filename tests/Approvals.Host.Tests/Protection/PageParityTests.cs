@@ -1,8 +1,9 @@
 using Approvals.Api.Membership;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Access;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Web.Accounts;
 
-namespace Approvals.Host.Tests.Administration;
+namespace Approvals.Host.Tests.Protection;
 
 /// <summary>Everything that an operator can do to people and groups on a page also has a route and a CLI command.</summary>
 public sealed class PageParityTests

@@ -3,10 +3,10 @@ using Approvals.Application.Protection;
 using Approvals.Channels.Email;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.Administration;
+namespace Approvals.Host.Tests.Protection;
 
 [Trait("Tier", "Exhaustive")]
 public sealed class ProtectedLinkTests

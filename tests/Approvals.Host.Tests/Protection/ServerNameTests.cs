@@ -2,7 +2,7 @@ using Approvals.Domain.Principals;
 using Approvals.Host.Tests.Accounts;
 using Approvals.Host.Tests.TwoPerson;
 
-namespace Approvals.Host.Tests.Administration;
+namespace Approvals.Host.Tests.Protection;
 
 /// <summary>An API key is never taken for the server.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -3,11 +3,11 @@ using System.Text.Json;
 using Approvals.Application.Journal;
 using Approvals.Application.Reading;
 using Approvals.Domain.Audit;
-using Approvals.Host.Tests.Api.Support;
+using Approvals.Host.Tests.Support.Api;
 using Approvals.Http.Queries;
 using Npgsql;
 
-namespace Approvals.Host.Tests.Api;
+namespace Approvals.Host.Tests.Queries;
 
 public sealed class QueryTests : IDisposable
 {

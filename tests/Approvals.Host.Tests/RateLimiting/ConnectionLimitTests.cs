@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.RateLimiting;
 
 /// <summary>How many connections one address may have open.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -1,7 +1,8 @@
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.RateLimiting;
 
 /// <summary>The limit of creates for each requester, which all nodes share.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -1,7 +1,7 @@
 using System.Net.Http.Json;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.RateLimiting;
 
 [Trait("Tier", "Exhaustive")]
 public sealed class RateLimitTests

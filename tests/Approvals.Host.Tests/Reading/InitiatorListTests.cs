@@ -1,4 +1,6 @@
-namespace Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
+
+namespace Approvals.Host.Tests.Reading;
 
 /// <summary>Lists include the requests that the caller initiated, and can be filtered by the initiator.</summary>
 public abstract class InitiatorListTests(SharedServices services)

@@ -1,6 +1,7 @@
+using Approvals.Host.Tests.Support.Services;
 using Microsoft.Data.Sqlite;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Reading;
 
 /// <summary>One approval whose state this version cannot read. Every list shows that it exists, and shows the others as usual.</summary>
 [Trait("Tier", "Exhaustive")]

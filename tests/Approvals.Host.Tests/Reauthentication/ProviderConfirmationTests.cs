@@ -1,7 +1,7 @@
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.Reauthentication;
 
 /// <summary>Signing in again at a real OpenID provider, where the user signed in an hour ago.</summary>
 [Trait("Tier", "System")]

@@ -2,10 +2,10 @@ using System.Collections.Specialized;
 using System.Globalization;
 using Approvals.Host.Operations.Commands;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.Reauthentication;
 
 /// <summary>
 /// Signing in again at providers that ignore a parameter or omit <c>auth_time</c>. <see cref="ProviderConfirmationTests"/> covers a

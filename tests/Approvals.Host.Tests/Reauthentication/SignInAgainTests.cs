@@ -1,9 +1,9 @@
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using static Approvals.Host.Tests.Accounts.LocalSite;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.Reauthentication;
 
 /// <summary>A form that needs a recent sign-in asks for one, and then completes with what was typed.</summary>
 [Trait("Tier", "Exhaustive")]

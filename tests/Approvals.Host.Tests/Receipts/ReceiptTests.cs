@@ -1,9 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Domain.Json;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Receipts;
 
 /// <summary>Receipts of decided approvals, and the erasure of approvals.</summary>
 public abstract class ReceiptTests(SharedServices services, Jose jose) : IClassFixture<Jose>

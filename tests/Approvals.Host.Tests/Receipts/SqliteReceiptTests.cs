@@ -1,4 +1,6 @@
-namespace Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
+
+namespace Approvals.Host.Tests.Receipts;
 
 [Collection(WithSqliteServices.Name)]
 public sealed class SqliteReceiptTests(SqliteServices services, Jose jose) : ReceiptTests(services, jose);

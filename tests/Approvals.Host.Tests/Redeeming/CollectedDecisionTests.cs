@@ -1,8 +1,9 @@
 using System.Text.Json;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using ModelContextProtocol.Client;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Redeeming;
 
 /// <summary>A decision is handed over to one run of the program that asked, over the API and over MCP.</summary>
 public abstract class CollectedDecisionTests(SharedServices services)

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Approvals.Api.OpenApi;
 using Approvals.Domain.NamedPolicies;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Redeeming;

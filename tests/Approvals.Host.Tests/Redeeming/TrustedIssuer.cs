@@ -4,9 +4,9 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Requests;
-using Approvals.Host.Tests.Browser.Support;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Redeeming.Strangers;
+using Approvals.Host.Tests.Support.Browsers;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Redeeming;

@@ -3,7 +3,7 @@ using System.Reflection;
 using Approvals.Api;
 using Approvals.Channels;
 using Approvals.Domain;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Http.Binding;
 using Approvals.Storage;
 using Approvals.Testing;

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Approvals.Api.OpenApi;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 
 namespace Approvals.Host.Tests.Reference;
 

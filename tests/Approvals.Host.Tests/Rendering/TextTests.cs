@@ -1,10 +1,11 @@
 using System.Net.Http.Headers;
 using System.Text.RegularExpressions;
 using Approvals.Common.Text;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Rendering;
 
 /// <summary>Texts that users enter. The API refuses them or stores them, and every page marks the hidden characters in them.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Approvals.Channels.Tests.Slack;
 using Approvals.Channels.Tests.Support;
-using Approvals.Host.Tests.EndToEnd;
-using Approvals.Host.Tests.Inbound;
+using Approvals.Host.Tests.Slack;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Reporting;

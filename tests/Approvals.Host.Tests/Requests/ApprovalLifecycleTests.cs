@@ -1,7 +1,9 @@
 using Approvals.Domain;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
+using Approval = Approvals.Host.Tests.Support.Services.Approval;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Requests;
 
 /// <summary>
 /// Approvals from their creation to their decision, over HTTP and on both databases. Most tests have the names of the acceptance tests of the

@@ -1,9 +1,10 @@
 using System.Net.WebSockets;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Tokens = Approvals.Testing.Tokens;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Requests;
 
 /// <summary>Credentials, deadlines and approvals that expire. The tests move the clock of a service on SQLite.</summary>
 public sealed class ExpiryTests(ExpiryTests.Node node) : IClassFixture<ExpiryTests.Node>

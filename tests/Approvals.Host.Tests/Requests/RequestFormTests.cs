@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Requests;
 
 /// <summary>Follows the values of a form from the requester to the approver and the export.</summary>
 [Collection(WithBrowserTestHost.Name)]

@@ -3,7 +3,7 @@ using Approvals.Application.Journal;
 using Approvals.Host.Configuration;
 using Approvals.Host.Operations.Commands;
 using Approvals.Host.Tests.Deploy;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Migrations;
 using Approvals.Host.Tests.Support;
 using Approvals.Storage;
 using Approvals.Storage.Migrations;
@@ -12,7 +12,7 @@ using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Npgsql;
 
-namespace Approvals.Host.Tests.Restoring;
+namespace Approvals.Host.Tests.Restores;
 
 [Trait("Tier", "Exhaustive")]
 public sealed class DatabaseAdviceTests : IDisposable

@@ -1,12 +1,12 @@
 using System.Net;
 using System.Text.Json;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Api.Support;
+using Approvals.Host.Tests.Support.Api;
 using Approvals.Host.Tests.TwoPerson;
 using Approvals.Testing;
 using Microsoft.Extensions.Logging;
 
-namespace Approvals.Host.Tests.Restoring;
+namespace Approvals.Host.Tests.Restores;
 
 /// <summary>After a restore without the previous database, nothing from before it starts anything by itself.</summary>
 [Trait("Tier", "Exhaustive")]

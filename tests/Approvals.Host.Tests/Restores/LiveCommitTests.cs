@@ -3,7 +3,7 @@ using Approvals.Host.Tests.Accounts;
 using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Restoring;
+namespace Approvals.Host.Tests.Restores;
 
 /// <summary>Commit 1 is live in the backup, and commit 3 is deployed afterward. Commit 2 must not replace it automatically.</summary>
 [Trait("Tier", "Exhaustive")]

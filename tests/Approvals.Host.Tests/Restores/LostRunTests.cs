@@ -1,7 +1,7 @@
 using Approvals.Host.Tests.Accounts;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Restoring;
+namespace Approvals.Host.Tests.Restores;
 
 /// <summary>A restore keeps the starts of a concurrency group, even if the backup lacks their requests.</summary>
 [Trait("Tier", "Exhaustive")]

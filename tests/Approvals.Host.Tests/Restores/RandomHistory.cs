@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text.Json;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Restoring;
+namespace Approvals.Host.Tests.Restores;
 
 /// <summary>Uses a server at random, and remembers every request, key and password. Many of its calls are refused.</summary>
 internal sealed class RandomHistory(RestoredSite server, Random random)

@@ -3,7 +3,7 @@ using Approvals.Application.Silence;
 using Approvals.Host.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.Restoring;
+namespace Approvals.Host.Tests.Restores;
 
 /// <summary>Nobody can object while the server is down, and a new process knows nothing about earlier failures.</summary>
 public sealed class RestartTests

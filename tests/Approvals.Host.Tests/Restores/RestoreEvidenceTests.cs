@@ -2,7 +2,7 @@ using System.Text.Json;
 using Approvals.Host.Tests.Accounts;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Restoring;
+namespace Approvals.Host.Tests.Restores;
 
 /// <summary>A restore is complete only if the previous database continues the backup.</summary>
 [Trait("Tier", "Exhaustive")]

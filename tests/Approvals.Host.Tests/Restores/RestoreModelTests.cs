@@ -2,7 +2,7 @@ using Approvals.Host.Tests.Accounts;
 using Approvals.Testing;
 using Xunit.Abstractions;
 
-namespace Approvals.Host.Tests.Restoring;
+namespace Approvals.Host.Tests.Restores;
 
 /// <summary>Mixes work, backups and restores at random. Each start needs its own vote, whichever database is put in place.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -1,7 +1,7 @@
 using Approvals.Host.Tests.Accounts;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Restoring;
+namespace Approvals.Host.Tests.Restores;
 
 /// <summary>A restore reports what it has carried over, and what the operator must repeat.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -6,7 +6,7 @@ using Approvals.Host.Tests.TwoPerson;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.Restoring;
+namespace Approvals.Host.Tests.Restores;
 
 /// <summary>A restore never brings back something that was forbidden or used.</summary>
 [Trait("Tier", "Exhaustive")]

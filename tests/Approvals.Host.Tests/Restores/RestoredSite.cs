@@ -1,15 +1,15 @@
 using Approvals.Host.Configuration;
 using Approvals.Host.Operations.Commands;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Migrations;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Npgsql;
 
-namespace Approvals.Host.Tests.Restoring;
+namespace Approvals.Host.Tests.Restores;
 
 /// <summary>A server that can be backed up and restored with the server's commands.</summary>
 internal sealed class RestoredSite(string provider, params (string Key, string Value)[] settings) : IAsyncDisposable

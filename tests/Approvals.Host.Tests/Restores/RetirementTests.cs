@@ -2,7 +2,7 @@ using Approvals.Host.Tests.Accounts;
 using Approvals.Testing;
 using Npgsql;
 
-namespace Approvals.Host.Tests.Restoring;
+namespace Approvals.Host.Tests.Restores;
 
 /// <summary>No node starts on a database that was copied or replaced, until the operator says whether its successor was used.</summary>
 [Trait("Tier", "Exhaustive")]

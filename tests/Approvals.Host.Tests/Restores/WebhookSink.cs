@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.Logging;
 
-namespace Approvals.Host.Tests.Restoring;
+namespace Approvals.Host.Tests.Restores;
 
 /// <summary>A webhook receiver that fails until it has recovered.</summary>
 internal sealed class WebhookSink(WebApplication app) : IAsyncDisposable

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Review;
 
 /// <summary>What people see first of a request, and its details, wherever it is shown.</summary>
 [Collection(WithBrowserTestHost.Name)]

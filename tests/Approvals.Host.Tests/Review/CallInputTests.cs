@@ -2,10 +2,10 @@ using System.Net;
 using Approvals.Application.ConfirmLinks;
 using Approvals.Channels.Email;
 using Approvals.Domain.Principals;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Review;
 
 /// <summary>A request with the input <c>amount</c> for the call <c>refund(amount=500)</c>.</summary>
 [Collection(WithBrowserTestHost.Name)]

@@ -2,10 +2,10 @@ using System.Net;
 using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Review;
 
 /// <summary>
 /// How the page, the panel and the embedded card show the context of an approval, and its changes since the last approved request of the same workflow and job.

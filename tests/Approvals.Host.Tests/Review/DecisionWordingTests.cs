@@ -1,8 +1,8 @@
 using System.Net;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Review;
 
 /// <summary>Pages name who decided, on whose behalf, and when in the reader's time zone.</summary>
 [Collection(WithBrowserTestHost.Name)]

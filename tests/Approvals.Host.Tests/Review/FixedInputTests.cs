@@ -1,7 +1,7 @@
 using System.Net;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Review;
 
 /// <summary>Two approvers who use the request page, where the first changes a default.</summary>
 [Collection(WithBrowserTestHost.Name)]

@@ -1,11 +1,11 @@
 using Approvals.Application.Commands;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Review;
 
 /// <summary>The request page says each thing once, and shows no internals.</summary>
 [Collection(WithBrowserTestHost.Name)]

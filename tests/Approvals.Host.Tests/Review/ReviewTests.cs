@@ -1,8 +1,8 @@
 using System.Net;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Review;
 
 /// <summary>The page of one approval, and the confirmation before a vote.</summary>
 [Collection(WithBrowserTestHost.Name)]

@@ -1,6 +1,6 @@
 using Approvals.Web.Components;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Review;
 
 public sealed class ServerTextTests
 {

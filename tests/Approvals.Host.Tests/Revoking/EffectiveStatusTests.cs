@@ -1,6 +1,6 @@
 using System.Buffers.Text;
 using System.Text.Json;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Revoking;

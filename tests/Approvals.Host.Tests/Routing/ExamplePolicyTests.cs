@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Routing;

@@ -1,4 +1,4 @@
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 
 namespace Approvals.Host.Tests.Routing;
 

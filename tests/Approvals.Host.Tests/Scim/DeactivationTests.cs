@@ -1,7 +1,7 @@
 using Approvals.Application.Access;
 using Approvals.Domain.Principals;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Storage;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;

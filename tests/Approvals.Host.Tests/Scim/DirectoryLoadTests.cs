@@ -1,6 +1,6 @@
 using Approvals.Channels.Tests.Slack;
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Scim;

@@ -2,8 +2,8 @@ using Approvals.Application.People;
 using Approvals.Application.Scim;
 using Approvals.Channels.Tests.Slack;
 using Approvals.Domain.Principals;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 

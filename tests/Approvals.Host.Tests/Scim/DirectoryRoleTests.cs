@@ -1,7 +1,7 @@
 using Approvals.Application.People;
 using Approvals.Channels.Tests.Slack;
 using Approvals.Domain.Principals;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Storage;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;

@@ -2,7 +2,7 @@ using System.Text;
 using Approvals.Application.ConfirmLinks;
 using Approvals.Channels.Email;
 using Approvals.Domain.Principals;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Host.Tests.Scim;

@@ -1,6 +1,6 @@
 using Approvals.Application.People;
 using Approvals.Domain.Principals;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -2,7 +2,7 @@ using Approvals.Application.ConfirmLinks;
 using Approvals.Channels.Email;
 using Approvals.Channels.Tests.Slack;
 using Approvals.Domain.Principals;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Host.Tests.Scim;

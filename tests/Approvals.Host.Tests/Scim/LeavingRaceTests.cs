@@ -2,7 +2,7 @@ using Approvals.Application.People;
 using Approvals.Application.Scim;
 using Approvals.Domain.People;
 using Approvals.Domain.Principals;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 
 namespace Approvals.Host.Tests.Scim;
 

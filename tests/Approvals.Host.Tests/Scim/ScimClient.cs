@@ -1,6 +1,6 @@
 using System.Net.Http.Headers;
 using System.Text;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 
 namespace Approvals.Host.Tests.Scim;
 

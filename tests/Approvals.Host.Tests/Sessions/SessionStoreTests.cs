@@ -2,14 +2,14 @@ using System.Net;
 using Approvals.Application.Callers;
 using Approvals.Application.Sessions;
 using Approvals.Domain.Principals;
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Http.Authentication.Sessions;
 using Approvals.Testing;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.Sessions;
 
 /// <summary>Sessions in the database: on every node, after a restart, and for the people whose sessions they are.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text;
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.Sessions;
 
 /// <summary>The session cookie: its attributes, its lifetime and the requests that may use it.</summary>
 [Collection(WithBrowserTestHost.Name)]

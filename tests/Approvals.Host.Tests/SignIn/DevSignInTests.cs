@@ -1,10 +1,10 @@
 using Approvals.Application.Callers;
 using Approvals.Domain.Principals;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.SignIn;
 
 /// <summary>
 /// The development sign-in accepts every name without a password. It works only in the Development environment and only from the same machine.

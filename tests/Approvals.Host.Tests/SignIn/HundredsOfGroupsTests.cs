@@ -1,7 +1,7 @@
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.SignIn;
 
 /// <summary>A person in 300 groups, whose names do not fit into a header, behind the proxies as they are delivered.</summary>
 [Trait("Tier", "System")]

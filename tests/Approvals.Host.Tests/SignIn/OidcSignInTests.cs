@@ -2,12 +2,12 @@ using System.Web;
 using Approvals.Application.Callers;
 using Approvals.Application.People;
 using Approvals.Domain.Principals;
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Http.Authentication.Tokens;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.SignIn;
 
 /// <summary>
 /// Sign-in at a real OpenID Connect provider, which the OpenID Foundation has certified. Tests that change its accounts or the clock have a service of their

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Web;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.SignIn;
 
 /// <summary>Sessions while the OpenID provider fails or sends unusable claims. <see cref="OidcSignInTests"/> covers a correct provider.</summary>
 [Trait("Tier", "Exhaustive")]

@@ -1,8 +1,8 @@
 using System.Net;
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Deploy;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Browser;
+namespace Approvals.Host.Tests.SignIn;
 
 /// <summary>
 /// The recipes of docs/operate/sso.md as they stand there, at a provider that sends the claims of the real ones. Only the address and the

@@ -4,8 +4,8 @@ using Approvals.Application.ConfirmLinks;
 using Approvals.Channels.Email;
 using Approvals.Channels.Tests.Slack;
 using Approvals.Domain.Principals;
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Scim;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 

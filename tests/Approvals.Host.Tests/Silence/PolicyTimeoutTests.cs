@@ -1,8 +1,8 @@
 using Approvals.Channels.Tests.Slack;
 using Approvals.Host.Configuration;
 using Approvals.Host.Operations.Commands;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 
 namespace Approvals.Host.Tests.Silence;
 

@@ -7,12 +7,12 @@ using Approvals.Channels.Slack;
 using Approvals.Channels.Tests.Slack;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.Inbound;
+namespace Approvals.Host.Tests.Slack;
 
 /// <summary>
 /// The whole service on SQLite, with a fake Slack that is as strict as the reference of the Slack API. Each test has its own users, because the service

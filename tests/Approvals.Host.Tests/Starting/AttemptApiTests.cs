@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Redeeming;
+using Approvals.Host.Tests.Support.Services;
 
 namespace Approvals.Host.Tests.Starting;
 

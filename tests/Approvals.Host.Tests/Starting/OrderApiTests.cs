@@ -1,6 +1,6 @@
 using Approvals.Actors.Changes;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Redeeming;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 

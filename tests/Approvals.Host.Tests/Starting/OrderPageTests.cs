@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
-namespace Approvals.Host.Tests.Pages;
+namespace Approvals.Host.Tests.Starting;
 
 /// <summary>The order of starts and the end of a hold on the pages, without JavaScript.</summary>
 [Trait("Tier", "Exhaustive")]

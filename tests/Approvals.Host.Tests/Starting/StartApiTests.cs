@@ -2,8 +2,8 @@ using System.Text.Json.Nodes;
 using Approvals.Actors.Changes;
 using Approvals.Application.Reading;
 using Approvals.Application.Review;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Redeeming;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,8 +1,8 @@
 using Approvals.Application.TwoPerson;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using static Approvals.Host.Tests.TwoPerson.AdminSite;

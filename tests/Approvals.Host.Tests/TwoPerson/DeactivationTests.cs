@@ -3,7 +3,7 @@ using Approvals.Application.Health;
 using Approvals.Domain.Principals;
 using Approvals.Host.Health;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 

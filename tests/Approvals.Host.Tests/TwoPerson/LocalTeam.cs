@@ -1,7 +1,7 @@
 using Approvals.Application.Accounts;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
 namespace Approvals.Host.Tests.TwoPerson;
 

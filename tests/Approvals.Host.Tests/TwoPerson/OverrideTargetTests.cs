@@ -1,5 +1,5 @@
 using System.Globalization;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using static Approvals.Host.Tests.TwoPerson.AdminSite;
 

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 
 namespace Approvals.Host.Tests.TwoPerson;
 

@@ -1,5 +1,5 @@
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using static Approvals.Host.Tests.TwoPerson.AdminSite;
 
 namespace Approvals.Host.Tests.TwoPerson;

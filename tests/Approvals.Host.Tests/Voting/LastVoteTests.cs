@@ -1,8 +1,9 @@
 using System.Globalization;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Xunit.Abstractions;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Voting;
 
 /// <summary>
 /// Two nodes on one PostgreSQL database. The deciding vote arrives at about the time of the deadline, while clients of both nodes wait for

@@ -2,7 +2,7 @@ using Approvals.Samples.Tests.Support;
 using Approvals.Testing;
 using Microsoft.AspNetCore.Builder;
 
-namespace Approvals.Samples.Tests;
+namespace Approvals.Samples.Tests.Ci;
 
 /// <summary>The Azure Pipelines sample, against the real service and a fake of Azure's callback endpoint.</summary>
 [Collection(LiveServiceCollection.Name)]

@@ -2,7 +2,7 @@ using System.Text.Json;
 using Approvals.Samples.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Samples.Tests;
+namespace Approvals.Samples.Tests.Ci;
 
 /// <summary>The GitLab sample, against the real service and a fake of GitLab's API.</summary>
 [Collection(LiveServiceCollection.Name)]

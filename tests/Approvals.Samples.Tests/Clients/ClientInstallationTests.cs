@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Approvals.Samples.Tests.Support;
 
-namespace Approvals.Samples.Tests;
+namespace Approvals.Samples.Tests.Clients;
 
 /// <summary>
 /// The commands and the first program of <c>docs/integrate/client.md</c>, as somebody follows them who has never built the client.

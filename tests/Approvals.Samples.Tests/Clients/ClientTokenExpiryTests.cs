@@ -7,7 +7,7 @@ using Approvals.Testing;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 
-namespace Approvals.Samples.Tests;
+namespace Approvals.Samples.Tests.Clients;
 
 /// <summary>Every client against the real server, with tokens that expire within seconds. The clients of a test run concurrently.</summary>
 [Trait("Tier", "System")]

@@ -1,7 +1,7 @@
 using System.Xml.Linq;
 using Approvals.Samples.Tests.Support;
 
-namespace Approvals.Samples.Tests;
+namespace Approvals.Samples.Tests.Clients;
 
 /// <summary>The Python client sends a version in User-Agent. People install it from the checkout, so packaging cannot fill it in.</summary>
 public sealed class ClientVersionTests

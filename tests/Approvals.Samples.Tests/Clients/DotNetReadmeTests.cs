@@ -1,7 +1,7 @@
 using Approvals.Samples.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Samples.Tests;
+namespace Approvals.Samples.Tests.Clients;
 
 /// <summary>Compiles the examples of the .NET client's README as they are printed, and runs them outside the checkout.</summary>
 [Collection(LiveServiceCollection.Name)]

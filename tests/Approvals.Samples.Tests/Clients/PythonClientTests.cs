@@ -1,7 +1,7 @@
 using Approvals.Samples.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Samples.Tests;
+namespace Approvals.Samples.Tests.Clients;
 
 /// <summary>The package in <c>clients/python</c>: its own tests, and its page as somebody follows it who has never seen it.</summary>
 [Collection(LiveServiceCollection.Name)]

@@ -4,7 +4,7 @@ using Approvals.Client;
 using Approvals.Samples.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Samples.Tests;
+namespace Approvals.Samples.Tests.Clients;
 
 /// <summary>A fake that implements only the abstract members of the previous release's <see cref="IApprovalsClient"/>.</summary>
 [Collection(LiveServiceCollection.Name)]

@@ -1,7 +1,7 @@
 using Approvals.Samples.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Samples.Tests;
+namespace Approvals.Samples.Tests.Clients;
 
 /// <summary>The first example of the TypeScript README, unchanged, outside the checkout and with the packed package.</summary>
 [Collection(LiveServiceCollection.Name)]

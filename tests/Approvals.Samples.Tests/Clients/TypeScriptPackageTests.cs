@@ -1,7 +1,7 @@
 using Approvals.Samples.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Samples.Tests;
+namespace Approvals.Samples.Tests.Clients;
 
 /// <summary>The package of <c>clients/typescript</c>, against the real service.</summary>
 [Collection(LiveServiceCollection.Name)]

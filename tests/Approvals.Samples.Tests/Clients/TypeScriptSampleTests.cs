@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Approvals.Samples.Tests.Support;
 
-namespace Approvals.Samples.Tests;
+namespace Approvals.Samples.Tests.Clients;
 
 /// <summary>
 /// The samples in TypeScript, compiled with the strict rules and run with the real libraries. They are copied below the package that they use, because Node.js

@@ -8,7 +8,7 @@ using Approvals.Application.Scim;
 using Approvals.Application.Sessions;
 using Approvals.Domain.People;
 using Approvals.Domain.Principals;
-using Approvals.Storage.Tests.Contract;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -8,7 +8,7 @@ using Approvals.Domain.People;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Storage.Preferences;
-using Approvals.Storage.Tests.Contract;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;

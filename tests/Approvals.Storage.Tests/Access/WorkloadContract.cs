@@ -4,10 +4,11 @@ using Approvals.Domain;
 using Approvals.Domain.Json;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Access;
 
 /// <summary>Lists, personal data and rollbacks for requests that a workload created.</summary>
 public abstract class WorkloadContract : JournalContract

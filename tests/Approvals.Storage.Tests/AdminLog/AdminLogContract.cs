@@ -11,10 +11,11 @@ using Approvals.Domain.Audit;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.PersonalData;
 using Approvals.Domain.Principals;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.AdminLog;
 
 /// <summary>Writing the administration log, and using approvals with it.</summary>
 public abstract class AdminLogContract : JournalContract

@@ -4,7 +4,7 @@ using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.AdminLog;
 
 [Trait("Tier", "Exhaustive")]
 public sealed class PostgresAdminLogTests : AdminLogContract

@@ -8,10 +8,11 @@ using Approvals.Domain.Participants;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Allowances;
 
 /// <summary>The database finds what people allow when a request is created, and counts it only while it is in force.</summary>
 public abstract class AllowanceContract : JournalContract

@@ -1,6 +1,6 @@
 using Approvals.Storage.Tests.Support;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Allowances;
 
 public sealed class SqliteAllowanceTests : AllowanceContract
 {

@@ -2,10 +2,11 @@ using Approvals.Application.Announcements;
 using Approvals.Application.Cluster;
 using Approvals.Application.Deliveries;
 using Approvals.Domain.Preferences;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Announcements;
 
 public abstract class PolicyAnnouncementContract : JournalContract
 {

@@ -3,7 +3,7 @@ using Approvals.Domain;
 using Approvals.Domain.Audit;
 using Approvals.Storage.Audit;
 using Approvals.Storage.Maintenance;
-using Approvals.Storage.Tests.Contract;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,9 +1,10 @@
 using Approvals.Application.ConfirmLinks;
 using Approvals.Domain.Principals;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Storage.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Deliveries;
 
 public abstract class ConfirmTokenContract : JournalContract
 {

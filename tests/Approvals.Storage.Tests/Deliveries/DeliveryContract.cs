@@ -6,11 +6,12 @@ using Approvals.Domain;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Requests;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Deliveries;
 
 /// <summary>The delivery queue. One node at a time leases a delivery, and only the node with the lease can store the outcome.</summary>
 public abstract class DeliveryContract : JournalContract

@@ -2,10 +2,11 @@ using System.Globalization;
 using Approvals.Application.Cluster;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Deliveries;
 
 /// <summary>The outbox messages that a commit writes: one row per event.</summary>
 public abstract class OutboxContract : JournalContract

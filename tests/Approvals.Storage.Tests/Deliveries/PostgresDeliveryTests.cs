@@ -1,6 +1,6 @@
 using Approvals.Storage.Tests.Support;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Deliveries;
 
 [Trait("Tier", "Exhaustive")]
 public sealed class PostgresDeliveryTests : DeliveryContract

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Approvals.Storage.Tests.Support;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Deliveries;
 
 public sealed class SqliteOutboxTests : OutboxContract
 {

@@ -13,10 +13,11 @@ using Approvals.Domain.Requests;
 using Approvals.Domain.Starting;
 using Approvals.Storage.Maintenance;
 using Approvals.Storage.Restores;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Holds;
 
 /// <summary>The database rejects what was decided with stale freezes, and finds the requests that a lift releases.</summary>
 public abstract class FreezeContract : CommandContract

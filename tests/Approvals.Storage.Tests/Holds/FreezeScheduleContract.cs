@@ -1,10 +1,11 @@
 using Approvals.Application.AdminLog;
 using Approvals.Application.Holds;
 using Approvals.Domain.Holds;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Holds;
 
 /// <summary>A schedule's occurrences are stored once, ahead of time, and before a node reads the freezes.</summary>
 public abstract class FreezeScheduleContract : CommandContract

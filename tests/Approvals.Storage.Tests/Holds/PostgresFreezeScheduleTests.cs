@@ -3,7 +3,7 @@ using Approvals.Application.Journal;
 using Approvals.Storage.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Holds;
 
 public sealed class PostgresFreezeScheduleTests : FreezeScheduleContract
 {

@@ -2,7 +2,7 @@ using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Npgsql;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Holds;
 
 public sealed class PostgresFreezeTests : FreezeContract
 {

@@ -6,7 +6,7 @@ using Approvals.Domain.Principals;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Journal;
 
 public abstract class AppendContract : JournalContract
 {

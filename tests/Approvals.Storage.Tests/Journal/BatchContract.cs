@@ -5,7 +5,7 @@ using Approvals.Storage.Journal;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Journal;
 
 /// <summary>One batch with every kind of entry. The tests call the writer itself, because the committer decides what comes into one batch.</summary>
 public abstract class BatchContract : JournalContract

@@ -2,7 +2,7 @@ using Approvals.Application.Journal;
 using Approvals.Domain;
 using Approvals.Domain.Starting;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Journal;
 
 /// <summary>For contracts that decide each command on a fresh read, as an entity does.</summary>
 public abstract class CommandContract : JournalContract

@@ -14,7 +14,7 @@ using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Journal;
 
 /// <summary>Every event type can be appended to the journal. The state that is loaded then is the state after the event.</summary>
 public abstract class EventContract : CommandContract

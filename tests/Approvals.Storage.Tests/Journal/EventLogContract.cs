@@ -9,7 +9,7 @@ using Approvals.Storage.Audit;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Journal;
 
 public abstract class EventLogContract : JournalContract
 {

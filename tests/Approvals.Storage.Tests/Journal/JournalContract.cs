@@ -4,7 +4,7 @@ using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Journal;
 
 /// <summary>The base of tests with a database, most of which run on both SQLite and PostgreSQL. No test sees rows of another.</summary>
 public abstract class JournalContract : IAsyncLifetime

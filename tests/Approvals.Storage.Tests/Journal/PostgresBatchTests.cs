@@ -3,7 +3,7 @@ using Approvals.Storage.Postgres;
 using Approvals.Storage.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Journal;
 
 public sealed class PostgresBatchTests : BatchContract
 {

@@ -14,7 +14,7 @@ using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Journal;
 
 /// <summary>The rows that a commit writes beside the state. A commit writes all of them or none.</summary>
 public abstract class RowsContract : JournalContract

@@ -1,6 +1,6 @@
 using Approvals.Storage.Tests.Support;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Journal;
 
 public sealed class SqliteEventLogTests : EventLogContract
 {

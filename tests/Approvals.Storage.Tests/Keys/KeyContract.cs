@@ -6,11 +6,12 @@ using Approvals.Application.Sessions;
 using Approvals.Application.Signing;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Keys;
 
 /// <summary>API keys, the keys that sign receipts, idempotency keys, and ended sessions.</summary>
 public abstract class KeyContract : JournalContract

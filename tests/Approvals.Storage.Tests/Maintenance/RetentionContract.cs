@@ -4,11 +4,12 @@ using Approvals.Application.People;
 using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Maintenance;
 
 /// <summary>Retention deletes old rows that are finished. Rows that something still depends on are kept, whatever their age.</summary>
 public abstract class RetentionContract : JournalContract

@@ -3,7 +3,7 @@ using Approvals.Application.Maintenance;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Storage.Maintenance;
-using Approvals.Storage.Tests.Contract;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;

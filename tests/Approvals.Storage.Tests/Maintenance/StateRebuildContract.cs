@@ -5,7 +5,7 @@ using Approvals.Domain;
 using Approvals.Domain.PersonalData;
 using Approvals.Domain.Reporting;
 using Approvals.Storage.Maintenance;
-using Approvals.Storage.Tests.Contract;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;

@@ -6,7 +6,7 @@ using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Storage.Migrations;
-using Approvals.Storage.Tests.Contract;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,11 +1,12 @@
 using Approvals.Application.Cluster;
 using Approvals.Application.Journal;
 using Approvals.Storage.Migrations;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Migrations;
 
 public abstract class SchemaContract : JournalContract
 {

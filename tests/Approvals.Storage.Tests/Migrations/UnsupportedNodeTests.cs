@@ -1,7 +1,7 @@
 using Approvals.Application.Journal;
 using Approvals.Application.Maintenance;
 using Approvals.Storage.Migrations;
-using Approvals.Storage.Tests.Contract;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;

@@ -6,11 +6,12 @@ using Approvals.Application.Preferences;
 using Approvals.Application.Sessions;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.People;
 
 /// <summary>The groups and roles of a person in the newest credential, as both databases store them.</summary>
 public abstract class KnownPeopleContract : JournalContract

@@ -6,10 +6,11 @@ using Approvals.Domain;
 using Approvals.Domain.People;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.People;
 
 /// <summary>People with their names, and what becomes of a name that somebody else gets, as both databases store it.</summary>
 public abstract class PersonContract : JournalContract

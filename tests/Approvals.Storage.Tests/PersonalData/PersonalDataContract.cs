@@ -16,11 +16,12 @@ using Approvals.Domain.Policy;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.PersonalData;
 
 /// <summary>Finds approvals that are too old, and removes everything about one person.</summary>
 public abstract class PersonalDataContract : JournalContract

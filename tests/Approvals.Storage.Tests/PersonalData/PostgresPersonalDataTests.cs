@@ -4,7 +4,7 @@ using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Npgsql;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.PersonalData;
 
 [Trait("Tier", "Exhaustive")]
 public sealed class PostgresPersonalDataTests : PersonalDataContract

@@ -1,7 +1,7 @@
 using Approvals.Storage.Tests.Support;
 using Microsoft.Data.Sqlite;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.PersonalData;
 
 public sealed class SqlitePersonalDataTests : PersonalDataContract
 {

@@ -1,5 +1,5 @@
 using Approvals.Application.Changes;
-using Approvals.Storage.Tests.Contract;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Npgsql;

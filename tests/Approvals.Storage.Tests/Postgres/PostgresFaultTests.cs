@@ -1,5 +1,5 @@
 using Approvals.Application.Journal;
-using Approvals.Storage.Tests.Contract;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,6 +1,6 @@
 using Approvals.Application;
 using Approvals.Application.Journal;
-using Approvals.Storage.Tests.Contract;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 

@@ -10,11 +10,11 @@ using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Storage.Restores;
-using Approvals.Storage.Tests.Reading;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Storage.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Reading;
 
 /// <summary>The database agrees with the domain about which approvals still hold.</summary>
 public abstract class EffectiveStatusContract : JournalContract

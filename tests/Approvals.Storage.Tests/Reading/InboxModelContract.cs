@@ -5,10 +5,11 @@ using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Tests.Combinations.Simulation;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Reading;
 
 /// <summary>The domain's model test proves that <see cref="ModelInbox"/> is right. These tests prove that the SQL is the same.</summary>
 public abstract class InboxModelContract : JournalContract

@@ -7,10 +7,10 @@ using Approvals.Domain.Participants;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Storage.Tests.Reading;
+using Approvals.Storage.Tests.Journal;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Reading;
 
 /// <summary>Later requests do not hide a decision on the same content.</summary>
 public abstract class RelatedRequestsContract : JournalContract

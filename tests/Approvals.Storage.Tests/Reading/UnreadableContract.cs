@@ -1,7 +1,7 @@
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
-using Approvals.Storage.Tests.Contract;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;

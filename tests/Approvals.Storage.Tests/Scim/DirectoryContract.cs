@@ -1,10 +1,11 @@
 using Approvals.Application.People;
 using Approvals.Application.Scim;
 using Approvals.Domain.Principals;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Scim;
 
 /// <summary>The people and groups of the company's directory, as both databases store them.</summary>
 public abstract class DirectoryContract : JournalContract

@@ -6,10 +6,11 @@ using Approvals.Domain;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Principals;
 using Approvals.Storage.AdminLog;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Silence;
 
 /// <summary>The stored evidence for approval by timeout.</summary>
 public abstract class SilenceContract : JournalContract

@@ -7,10 +7,11 @@ using Approvals.Domain;
 using Approvals.Domain.Reporting;
 using Approvals.Domain.Requests;
 using Approvals.Domain.Starting;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Starting;
 
 /// <summary>The database rejects what was decided with an outdated concurrency group.</summary>
 public abstract class OrderContract : CommandContract

@@ -6,11 +6,12 @@ using Approvals.Domain.Conditions;
 using Approvals.Domain.Json;
 using Approvals.Domain.Policy;
 using Approvals.Domain.Requests;
+using Approvals.Storage.Tests.Journal;
 using Approvals.Storage.Tests.Reading;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Storage.Tests.Contract;
+namespace Approvals.Storage.Tests.Statistics;
 
 public abstract class StatisticsContract : JournalContract
 {

@@ -1,7 +1,7 @@
 using Approvals.Ui.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Agents;
 
 /// <summary>The requests of an agent stand together in the inbox.</summary>
 [Collection(SiteCollection.Name)]

@@ -2,7 +2,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.ArtifactReview;
 
 /// <summary>The full-width view of a request's artifacts.</summary>
 [Collection(OnAnotherSite.Name)]

@@ -1,7 +1,7 @@
 using Approvals.Ui.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.ChangeRequests;
 
 /// <summary>It has its own server, because a policy changes what other requesters see.</summary>
 public sealed class ChangeRequestTests : IAsyncLifetime

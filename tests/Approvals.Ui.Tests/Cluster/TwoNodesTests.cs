@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 using Xunit.Abstractions;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Cluster;
 
 [Collection(SiteCollection.Name)]
 public sealed class TwoNodesTests(BrowserTestSite site, ITestOutputHelper output)

@@ -2,7 +2,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Deployments;
 
 public sealed class DeadRunTests(SqliteTestSite site) : IClassFixture<SqliteTestSite>
 {

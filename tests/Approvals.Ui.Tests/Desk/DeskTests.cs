@@ -3,7 +3,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Desk;
 
 /// <summary>Requests are decided one after another without leaving the desk.</summary>
 [Collection(SiteCollection.Name)]

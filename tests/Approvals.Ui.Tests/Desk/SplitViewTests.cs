@@ -2,7 +2,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Desk;
 
 /// <summary>A request without the inbox beside it: the list is collapsed, or the request was opened from another list.</summary>
 [Collection(SiteCollection.Name)]

@@ -6,7 +6,7 @@ using Approvals.Testing;
 using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Downloads;
 
 /// <summary>Installs each release file outside the checkout, requests approval with it, and approves in the browser.</summary>
 [Collection(OnAnotherSite.Name)]

@@ -2,7 +2,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Embedding;
 
 /// <summary>
 /// Approval cards inside another application, in a real browser. The application has another origin and a strict Content-Security-Policy.

@@ -2,7 +2,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Embedding;
 
 /// <summary>Has a dedicated site, because its freeze covers every request.</summary>
 public sealed class EmbeddedHoldTests(SqliteTestSite site) : IClassFixture<SqliteTestSite>

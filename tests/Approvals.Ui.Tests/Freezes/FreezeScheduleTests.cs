@@ -2,7 +2,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Freezes;
 
 /// <summary>The pages of a weekly freeze, on a phone and a desktop, in both themes.</summary>
 public sealed class FreezeScheduleTests(SqliteTestSite site) : IClassFixture<SqliteTestSite>

@@ -2,7 +2,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Groups;
 
 /// <summary>Groups, pickers and browser notifications.</summary>
 public sealed class GroupTests(SqliteTestSite site) : IClassFixture<SqliteTestSite>

@@ -2,7 +2,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Guards;
 
 /// <summary>What a real browser sends and shows after a double click and after Back.</summary>
 public sealed class FormResultTests(SqliteTestSite site) : IClassFixture<SqliteTestSite>

@@ -1,7 +1,7 @@
 using Approvals.Ui.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Guide;
 
 /// <summary>The parts of the hosted manual that need a browser.</summary>
 [Collection(OnAnotherSite.Name)]

@@ -3,11 +3,12 @@ using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using Approvals.Channels.Tests.Email;
 using Approvals.Testing;
+using Approvals.Ui.Tests.Layout;
 using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Guide;
 
 /// <summary>
 /// Takes the manual's screenshots of the demo, for <c>scripts/pictures.sh</c>. It is in the soak tier, because

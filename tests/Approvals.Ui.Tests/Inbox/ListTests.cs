@@ -2,7 +2,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Inbox;
 
 [Collection(SiteCollection.Name)]
 public sealed class ListTests(BrowserTestSite site)

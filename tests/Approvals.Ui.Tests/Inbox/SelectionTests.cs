@@ -2,7 +2,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Inbox;
 
 /// <summary>Selected rows of the inbox, and the confirmation of a bulk decision.</summary>
 [Collection(SiteCollection.Name)]

@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 using Proxy = Approvals.Ui.Tests.Support.Proxy;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Layout;
 
 /// <summary>The service in a browser, behind a proxy that forwards only one path of its host to the service.</summary>
 [Collection(OnAnotherSite.Name)]

@@ -1,7 +1,7 @@
 using Approvals.Ui.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Layout;
 
 /// <summary>Browsers have no <c>navigator.clipboard</c> over plain HTTP. Loopback counts as secure, so these tests remove it.</summary>
 [Collection(OnAnotherSite.Name)]

@@ -3,7 +3,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Layout;
 
 /// <summary>Checks the layout of every page at several widths, and its accessibility in both themes.</summary>
 public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSite>

@@ -1,6 +1,6 @@
 using Approvals.Ui.Tests.Support;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Layout;
 
 /// <summary>Checks details of the layout, and that the checks of every page can fail.</summary>
 [Collection(OnAnotherSite.Name)]

@@ -2,7 +2,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Layout;
 
 /// <summary>On a phone, title, time and decision stay visible, and never cover the focused element.</summary>
 [Collection(OnAnotherSite.Name)]

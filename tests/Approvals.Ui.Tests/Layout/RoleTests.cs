@@ -4,7 +4,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Layout;
 
 /// <summary>Each role does its whole job through the pages, by keyboard alone.</summary>
 public sealed class RoleTests : IAsyncLifetime

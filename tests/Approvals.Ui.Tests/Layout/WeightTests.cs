@@ -3,7 +3,7 @@ using System.Globalization;
 using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Layout;
 
 /// <summary>The size of the first load of the inbox.</summary>
 [Collection(SiteCollection.Name)]

@@ -3,7 +3,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Passkeys;
 
 /// <summary>Uses passkeys in Chromium. Every challenge comes from the second node, and its answer goes to the first node.</summary>
 [Trait("Gate", "CI")]

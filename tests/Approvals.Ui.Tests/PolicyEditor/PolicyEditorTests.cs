@@ -1,7 +1,7 @@
 using Approvals.Ui.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.PolicyEditor;
 
 /// <summary>The policy editor, operated with the keyboard.</summary>
 public sealed class PolicyEditorTests(SqliteTestSite site) : IClassFixture<SqliteTestSite>

@@ -2,7 +2,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.PolicyEditor;
 
 /// <summary>The templates in the editor at 1280 × 720, on a server that does not know their groups.</summary>
 public sealed class PolicyTemplateTests(SqliteTestSite site) : IClassFixture<SqliteTestSite>

@@ -5,7 +5,7 @@ using Approvals.Testing;
 using Approvals.Ui.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.PolicyEditor;
 
 /// <summary>Decides a request under each sample policy with alternatives or looked-up approvers.</summary>
 [Collection(OnAnotherSite.Name)]

@@ -5,7 +5,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.PolicyEditor;
 
 /// <summary>On a new server, a team sets up deploys for engineers and expenses for everyone, in the browser and without JSON.</summary>
 [Collection(OnAnotherSite.Name)]

@@ -4,7 +4,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Preferences;
 
 /// <summary>The sign-in, settings, notifications, cluster and personal data pages: with and without JavaScript, in both themes and at several widths.</summary>
 [Collection(OnAnotherSite.Name)]

@@ -1,10 +1,10 @@
 using System.Globalization;
-using Approvals.Host.Tests.Browser.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Reauthentication;
 
 /// <summary>Signing in again keeps what was typed, and then completes the action.</summary>
 public sealed class SignInAgainTests(SignInAgainTests.SiteWithClock site) : IClassFixture<SignInAgainTests.SiteWithClock>, IDisposable

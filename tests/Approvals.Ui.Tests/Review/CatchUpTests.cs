@@ -5,7 +5,7 @@ using Microsoft.Playwright;
 using Xunit.Abstractions;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Review;
 
 /// <summary>No page keeps showing a decided approval as pending, however the user came to the page.</summary>
 [Collection(SiteCollection.Name)]

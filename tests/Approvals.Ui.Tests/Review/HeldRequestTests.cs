@@ -1,7 +1,7 @@
 using Approvals.Ui.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Review;
 
 /// <summary>Has a dedicated site, because its freeze covers every request.</summary>
 [Trait("Gate", "CI")]

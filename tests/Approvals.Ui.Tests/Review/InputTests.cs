@@ -3,7 +3,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Review;
 
 /// <summary>The fields that an approver fills in, on the request's page and in the embedded card.</summary>
 [Collection(SiteCollection.Name)]

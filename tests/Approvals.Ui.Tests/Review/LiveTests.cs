@@ -3,7 +3,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Review;
 
 [Collection(SiteCollection.Name)]
 public sealed class LiveTests(BrowserTestSite site)

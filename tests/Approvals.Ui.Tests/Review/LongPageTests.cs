@@ -7,7 +7,7 @@ using Microsoft.Playwright;
 using Xunit.Abstractions;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Review;
 
 /// <summary>The page of the largest request that the service accepts has the same limits as any other page.</summary>
 [Collection(OnAnotherSite.Name)]

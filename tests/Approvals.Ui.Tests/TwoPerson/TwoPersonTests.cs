@@ -1,7 +1,7 @@
 using Approvals.Ui.Tests.Support;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.TwoPerson;
 
 public sealed class TwoPersonTests(TwoPersonTests.AdminTestSite site) : IClassFixture<TwoPersonTests.AdminTestSite>
 {

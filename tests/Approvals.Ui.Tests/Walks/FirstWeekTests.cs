@@ -7,7 +7,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests;
+namespace Approvals.Ui.Tests.Walks;
 
 /// <summary>A team's first week on a new server, with a real SMTP server and the Slack mock. Only the channels are configured.</summary>
 [Collection(OnAnotherSite.Name)]

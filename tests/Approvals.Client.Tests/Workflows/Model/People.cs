@@ -2,7 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Approvals.Client.Tests.Support;
 
-namespace Approvals.Client.Tests.WorkflowModel;
+namespace Approvals.Client.Tests.Workflows.Model;
 
 /// <summary>A requester with a policy of its own, an approver and an operator. They serve one history at a time.</summary>
 internal sealed class People : IDisposable

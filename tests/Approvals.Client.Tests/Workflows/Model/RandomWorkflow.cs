@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Client.Workflows;
 
-namespace Approvals.Client.Tests.WorkflowModel;
+namespace Approvals.Client.Tests.Workflows.Model;
 
 /// <summary>A random graph of gates and commands. It finds the gates of a job by the manual's rules, without the runner's code.</summary>
 internal sealed class RandomWorkflow

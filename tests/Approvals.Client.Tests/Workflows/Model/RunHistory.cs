@@ -2,7 +2,7 @@ using System.Text.Json;
 using Approvals.Application.Health;
 using Approvals.Client.Workflows;
 
-namespace Approvals.Client.Tests.WorkflowModel;
+namespace Approvals.Client.Tests.Workflows.Model;
 
 /// <summary>One workflow and its journal, run by several processes in turn. Nobody kills the last one.</summary>
 internal sealed class RunHistory : IDisposable

@@ -1,6 +1,6 @@
 using Approvals.Client.Workflows;
 
-namespace Approvals.Client.Tests.WorkflowModel;
+namespace Approvals.Client.Tests.Workflows.Model;
 
 /// <summary>
 /// Records what the server, the people and the commands have done, and checks each command against the runner's promises. Time is the

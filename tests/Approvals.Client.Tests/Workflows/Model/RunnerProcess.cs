@@ -2,7 +2,7 @@ using System.Text.Json;
 using Approvals.Client.Workflows;
 using Approvals.Testing;
 
-namespace Approvals.Client.Tests.WorkflowModel;
+namespace Approvals.Client.Tests.Workflows.Model;
 
 /// <summary>
 /// One run of the orchestrator that can be killed. Every call to the server and every step of a command first asks whether the process

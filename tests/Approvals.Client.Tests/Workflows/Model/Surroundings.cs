@@ -3,7 +3,7 @@ using System.Net;
 using Approvals.Client.Contracts;
 using Approvals.Testing;
 
-namespace Approvals.Client.Tests.WorkflowModel;
+namespace Approvals.Client.Tests.Workflows.Model;
 
 /// <summary>
 /// What people do during one process. They vote, or lift a freeze, only after the runner has said that it waits for that. So a runner

@@ -3,7 +3,7 @@ using Approvals.Client.Tests.Support;
 using Approvals.Testing;
 using Xunit.Abstractions;
 
-namespace Approvals.Client.Tests.WorkflowModel;
+namespace Approvals.Client.Tests.Workflows.Model;
 
 /// <summary>
 /// Runs random workflows against the real server, while people vote, revoke, freeze, edit files and start newer runs, and the runner is

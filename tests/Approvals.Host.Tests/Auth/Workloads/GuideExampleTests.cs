@@ -2,8 +2,8 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Approvals.Host.Configuration;
 using Approvals.Host.Tests.Deploy;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.Configuration;
 

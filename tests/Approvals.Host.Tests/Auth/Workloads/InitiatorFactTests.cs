@@ -1,8 +1,8 @@
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
-using static Approvals.Host.Tests.Runs.Pipeline;
+using static Approvals.Host.Tests.Auth.Workloads.Pipeline;
 
-namespace Approvals.Host.Tests.Runs;
+namespace Approvals.Host.Tests.Auth.Workloads;
 
 /// <summary>Conditions on facts through the API, for users, API keys and workload tokens.</summary>
 [Collection(WithSqlitePipeline.Name)]

@@ -1,11 +1,11 @@
 using System.Text.Json.Nodes;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Dapper;
 using Microsoft.Data.Sqlite;
 
-namespace Approvals.Host.Tests.Runs;
+namespace Approvals.Host.Tests.Auth.Workloads;
 
 /// <summary>A server that trusts one repository's GitHub and GitLab tokens as <c>service:deploy</c>, which also has an API key.</summary>
 public abstract class Pipeline(string provider) : IAsyncLifetime

@@ -1,4 +1,4 @@
-namespace Approvals.Host.Tests.Runs;
+namespace Approvals.Host.Tests.Auth.Workloads;
 
 [Trait("Tier", "Exhaustive")]
 [Trait("Gate", "Excluded")]

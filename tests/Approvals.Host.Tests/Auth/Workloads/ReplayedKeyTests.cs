@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
-using static Approvals.Host.Tests.Runs.Pipeline;
+using static Approvals.Host.Tests.Auth.Workloads.Pipeline;
 
-namespace Approvals.Host.Tests.Runs;
+namespace Approvals.Host.Tests.Auth.Workloads;
 
 /// <summary>Two jobs of one run that send the same key and body, as two calls of a reusable workflow do.</summary>
 [Collection(WithSqlitePipeline.Name)]

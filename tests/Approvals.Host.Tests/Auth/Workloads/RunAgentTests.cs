@@ -1,8 +1,8 @@
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
-using static Approvals.Host.Tests.Runs.Pipeline;
+using static Approvals.Host.Tests.Auth.Workloads.Pipeline;
 
-namespace Approvals.Host.Tests.Runs;
+namespace Approvals.Host.Tests.Auth.Workloads;
 
 /// <summary>Two runs that make the same MCP or hook call never share a request.</summary>
 [Collection(WithSqlitePipeline.Name)]

@@ -1,10 +1,11 @@
 using System.Net.Http.Headers;
 using System.Text;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Access;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
-using static Approvals.Host.Tests.Runs.Pipeline;
+using static Approvals.Host.Tests.Auth.Workloads.Pipeline;
 
-namespace Approvals.Host.Tests.Runs;
+namespace Approvals.Host.Tests.Auth.Workloads;
 
 /// <summary>A workload token sees and changes only the requests of its own run.</summary>
 public abstract class RunScopeTests(Pipeline pipeline)

@@ -1,7 +1,7 @@
 using Approvals.Application.Health;
 using Approvals.Host.Health;
-using Approvals.Host.Tests.EndToEnd;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Auth.Workloads;

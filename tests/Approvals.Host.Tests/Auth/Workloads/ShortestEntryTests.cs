@@ -1,9 +1,9 @@
 using System.Text.Json.Nodes;
-using Approvals.Host.Tests.EndToEnd;
+using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
-using static Approvals.Host.Tests.Runs.Pipeline;
+using static Approvals.Host.Tests.Auth.Workloads.Pipeline;
 
-namespace Approvals.Host.Tests.Runs;
+namespace Approvals.Host.Tests.Auth.Workloads;
 
 /// <summary>What a workload entry handles without further settings.</summary>
 [Collection(WithSqlitePipeline.Name)]

@@ -1,3 +1,3 @@
-namespace Approvals.Host.Tests.Runs;
+namespace Approvals.Host.Tests.Auth.Workloads;
 
 public sealed class SqlitePipeline() : Pipeline("sqlite");

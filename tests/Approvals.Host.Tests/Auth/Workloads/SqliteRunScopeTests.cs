@@ -1,4 +1,4 @@
-namespace Approvals.Host.Tests.Runs;
+namespace Approvals.Host.Tests.Auth.Workloads;
 
 [Collection(WithSqlitePipeline.Name)]
 public sealed class SqliteRunScopeTests(SqlitePipeline pipeline) : RunScopeTests(pipeline);

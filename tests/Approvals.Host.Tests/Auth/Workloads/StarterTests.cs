@@ -7,14 +7,14 @@ using Approvals.Application.NamedPolicies;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Domain.Principals;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.Browser.Support;
-using Approvals.Host.Tests.Restoring;
+using Approvals.Host.Tests.Restores;
 using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using static Approvals.Host.Tests.Accounts.LocalSite;
 
-namespace Approvals.Host.Tests.Runs;
+namespace Approvals.Host.Tests.Auth.Workloads;
 
 /// <summary>The people who started a run cannot vote on it, or approvers are told that a starter matches nobody.</summary>
 [Trait("Tier", "Exhaustive")]

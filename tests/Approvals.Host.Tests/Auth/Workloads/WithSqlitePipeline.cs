@@ -1,4 +1,4 @@
-namespace Approvals.Host.Tests.Runs;
+namespace Approvals.Host.Tests.Auth.Workloads;
 
 [CollectionDefinition(Name)]
 public sealed class WithSqlitePipeline : ICollectionFixture<SqlitePipeline>

@@ -22,7 +22,6 @@ using Approvals.Application.Setup;
 using Approvals.Channels;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
-using Approvals.Host.Tests.Support;
 using Approvals.Http.Addresses;
 using Approvals.Http.Authentication;
 using Approvals.Http.Requests;
@@ -33,7 +32,7 @@ using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
-namespace Approvals.Host.Tests.Api.Support;
+namespace Approvals.Host.Tests.Support.Api;
 
 /// <summary>Runs only the API, in this process: the real endpoints over in-memory fakes. Request headers name the caller.</summary>
 public sealed class ApiHost : IDisposable

@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.Json;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Api.Support;
+namespace Approvals.Host.Tests.Support.Api;
 
 /// <summary>Sends requests to the API and checks its responses.</summary>
 internal static class Calls

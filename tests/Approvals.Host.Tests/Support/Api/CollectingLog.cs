@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging;
 
-namespace Approvals.Host.Tests.Api.Support;
+namespace Approvals.Host.Tests.Support.Api;
 
 internal sealed class CollectingLog(LogLevel minimum = LogLevel.Warning) : ILoggerProvider, ILogger
 {

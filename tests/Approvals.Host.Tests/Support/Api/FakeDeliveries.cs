@@ -10,7 +10,7 @@ using Approvals.Domain.Notifications;
 using Approvals.Domain.Preferences;
 using Approvals.Domain.Principals;
 
-namespace Approvals.Host.Tests.Api.Support;
+namespace Approvals.Host.Tests.Support.Api;
 
 /// <summary>Keeps in-app notifications, deliveries, preferences and idempotency keys in dictionaries.</summary>
 internal sealed class FakeDeliveries : INotificationStore, IDeliveryLog, IPreferenceStore, IIdempotencyKeyStore, ICollectedDecisions

@@ -4,7 +4,7 @@ using Approvals.Application.NamedPolicies;
 using Approvals.Domain.NamedPolicies;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Api.Support;
+namespace Approvals.Host.Tests.Support.Api;
 
 /// <summary>Keeps the changes of named policies in a list.</summary>
 internal sealed class FakePolicies(MemoryAccessStore versions) : INamedPolicyStore

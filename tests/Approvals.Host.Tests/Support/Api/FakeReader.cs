@@ -5,7 +5,7 @@ using Approvals.Domain.Audit;
 using Approvals.Domain.Participants;
 using Approvals.Domain.Principals;
 
-namespace Approvals.Host.Tests.Api.Support;
+namespace Approvals.Host.Tests.Support.Api;
 
 /// <summary>
 /// Reads from the store of <see cref="InMemoryGateway"/>. It supports only the filters that these tests use.

@@ -7,7 +7,7 @@ using Approvals.Domain.Holds;
 using Approvals.Domain.Starting;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Api.Support;
+namespace Approvals.Host.Tests.Support.Api;
 
 /// <summary>A gateway without actors: it decides one command at a time, so nothing conflicts, and commits to a <see cref="MemoryApprovalStore"/>.</summary>
 internal sealed class InMemoryGateway : IApprovalGateway, IJournal

@@ -4,7 +4,7 @@ using Approvals.Application.People;
 using Approvals.Domain;
 using Approvals.Domain.Principals;
 
-namespace Approvals.Host.Tests.Api.Support;
+namespace Approvals.Host.Tests.Support.Api;
 
 /// <summary>Nobody has allowed anything, and nothing is known of the rights of people.</summary>
 internal sealed class NoAllowances : IAllowances, IStandingRights, IWaitingRequestObserver

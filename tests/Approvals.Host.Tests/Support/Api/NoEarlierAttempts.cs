@@ -3,7 +3,7 @@ using Approvals.Domain;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 
-namespace Approvals.Host.Tests.Api.Support;
+namespace Approvals.Host.Tests.Support.Api;
 
 /// <summary>The in-memory host has no groups. <see cref="Runs.StarterTests"/> uses a database for them.</summary>
 internal sealed class NoEarlierAttempts : IEarlierAttempts

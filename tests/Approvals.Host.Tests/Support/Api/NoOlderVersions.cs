@@ -1,6 +1,6 @@
 using Approvals.Application.Cluster;
 
-namespace Approvals.Host.Tests.Api.Support;
+namespace Approvals.Host.Tests.Support.Api;
 
 internal sealed class NoOlderVersions : IOlderVersions
 {

@@ -1,7 +1,7 @@
 using Approvals.Application.Reading;
 using Approvals.Domain;
 
-namespace Approvals.Host.Tests.Api.Support;
+namespace Approvals.Host.Tests.Support.Api;
 
 /// <summary>The in-memory host orders no requests. <see cref="Starting.OrderApiTests"/> uses a database for that.</summary>
 internal sealed class NoSupersededRequests : ISupersededRequests

@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text.RegularExpressions;
 
-namespace Approvals.Host.Tests.Browser.Support;
+namespace Approvals.Host.Tests.Support.Browsers;
 
 /// <summary>
 /// An HTTP client that acts as a browser: it keeps cookies, sends forms and states where a request comes from (Sec-Fetch-Site).

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Approvals.Host.Tests.Browser.Support;
+namespace Approvals.Host.Tests.Support.Browsers;
 
 /// <summary>A response with its whole text.</summary>
 public sealed class BrowserResponse(HttpResponseMessage response, string text)

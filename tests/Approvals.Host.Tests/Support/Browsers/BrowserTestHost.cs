@@ -1,9 +1,8 @@
-using Approvals.Host.Tests.Api.Support;
-using Approvals.Host.Tests.Support;
+using Approvals.Host.Tests.Support.Api;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
-namespace Approvals.Host.Tests.Browser.Support;
+namespace Approvals.Host.Tests.Support.Browsers;
 
 /// <summary>Runs the whole service on a real loopback port, so that browsers can use it.</summary>
 public sealed class BrowserTestHost : IAsyncDisposable

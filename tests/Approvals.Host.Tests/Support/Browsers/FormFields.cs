@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.RegularExpressions;
 
-namespace Approvals.Host.Tests.Browser.Support;
+namespace Approvals.Host.Tests.Support.Browsers;
 
 /// <summary>The fields that a browser sends for a form that the user did not change.</summary>
 public static partial class FormFields

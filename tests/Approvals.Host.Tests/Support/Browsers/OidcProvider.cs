@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Text.Json;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Browser.Support;
+namespace Approvals.Host.Tests.Support.Browsers;
 
 /// <summary>Runs the npm package <c>oidc-provider</c>, which the OpenID Foundation has certified, in its own process.</summary>
 public sealed class OidcProvider : IAsyncDisposable

@@ -1,4 +1,4 @@
-namespace Approvals.Host.Tests.Browser.Support;
+namespace Approvals.Host.Tests.Support.Browsers;
 
 /// <summary>The service in production, and the OpenID Connect provider at which its users sign in.</summary>
 public sealed class OidcSite : IAsyncDisposable

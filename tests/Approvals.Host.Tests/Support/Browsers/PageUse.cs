@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.RegularExpressions;
 
-namespace Approvals.Host.Tests.Browser.Support;
+namespace Approvals.Host.Tests.Support.Browsers;
 
 /// <summary>Reads pages and submits their forms as a browser without JavaScript does.</summary>
 public static class PageUse

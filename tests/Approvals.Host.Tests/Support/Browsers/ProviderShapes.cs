@@ -1,4 +1,4 @@
-namespace Approvals.Host.Tests.Browser.Support;
+namespace Approvals.Host.Tests.Support.Browsers;
 
 /// <summary>
 /// The claims that providers send about one person, as their own documentation shows them, when they are set up as in docs/operate/sso.md.

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using Approvals.Host.Tests.Deploy;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.Browser.Support;
+namespace Approvals.Host.Tests.Support.Browsers;
 
 /// <summary>HAProxy or nginx with the file of <c>deploy/</c>, in front of one node. Only addresses and certificates are those of the test.</summary>
 internal sealed class RunningProxy : IDisposable

@@ -1,4 +1,4 @@
-namespace Approvals.Host.Tests.Browser.Support;
+namespace Approvals.Host.Tests.Support.Browsers;
 
 /// <summary>One service for the tests of many classes, which must not disturb each other.</summary>
 public sealed class SharedBrowserTestHost : IAsyncDisposable, IDisposable

@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace Approvals.Host.Tests.Browser.Support;
+namespace Approvals.Host.Tests.Support.Browsers;
 
 /// <summary>Uses the page that asks for a recent sign-in, as a browser without JavaScript does.</summary>
 public static class SignInPrompt

@@ -1,4 +1,4 @@
-namespace Approvals.Host.Tests.Browser.Support;
+namespace Approvals.Host.Tests.Support.Browsers;
 
 /// <summary>
 /// Shares the service among classes, because a start costs more than most tests. They run one after the other. A test that counts something has people of

@@ -1,4 +1,4 @@
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Support.Services;
 
 /// <summary>Sends requests about one approval.</summary>
 public sealed record Approval(Service Service, string Id)

@@ -1,6 +1,6 @@
 using Microsoft.Net.Http.Headers;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Support.Services;
 
 /// <summary>Moves the expiry of each cookie, because a cookie container always compares it with the system clock.</summary>
 internal sealed class CookieExpiryShift(TimeSpan shift) : DelegatingHandler

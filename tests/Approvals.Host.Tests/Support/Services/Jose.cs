@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Approvals.Channels.Tests.Support;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Support.Services;
 
 /// <summary>Verifies receipts with the npm package <c>jose</c>, in a Node.js process.</summary>
 public sealed class Jose : IDisposable

@@ -1,7 +1,6 @@
-using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Support.Services;
 
 public sealed class PostgresServices : SharedServices
 {

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Support.Services;
 
 public sealed record Reply(int Status, string Text, TimeSpan? RetryAfter = null)
 {

@@ -1,9 +1,8 @@
 using Approvals.Actors;
-using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Support.Services;
 
 /// <summary>The whole service on a PostgreSQL database. Tests can break the connection between the two.</summary>
 public sealed class ServiceWithBreakableDatabase : IAsyncLifetime

@@ -1,4 +1,4 @@
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Support.Services;
 
 /// <summary>Nodes on one database, for many tests, which must not disturb each other.</summary>
 public abstract class SharedServices : IAsyncLifetime

@@ -1,4 +1,4 @@
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Support.Services;
 
 public sealed class SqliteServices : SharedServices
 {

@@ -1,7 +1,7 @@
 using System.Net.WebSockets;
 using System.Text.Json;
 
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Support.Services;
 
 /// <summary>A client of the WebSocket stream.</summary>
 public sealed class StreamListener(WebSocket socket) : IAsyncDisposable

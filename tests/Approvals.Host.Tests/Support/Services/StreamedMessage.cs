@@ -1,3 +1,3 @@
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Support.Services;
 
 public sealed record StreamedMessage(string Type, string Id, int Version, long Position);

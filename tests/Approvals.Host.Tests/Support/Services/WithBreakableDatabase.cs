@@ -1,4 +1,4 @@
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Support.Services;
 
 /// <summary>Shares one service among the classes that break its connection, which run one after the other.</summary>
 [CollectionDefinition(Name)]

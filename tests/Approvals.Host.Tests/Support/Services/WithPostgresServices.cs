@@ -1,4 +1,4 @@
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Support.Services;
 
 /// <summary>Shares the two nodes on PostgreSQL among the same classes. A test that drains or stops a node starts its own.</summary>
 [CollectionDefinition(Name)]

@@ -1,4 +1,4 @@
-namespace Approvals.Host.Tests.EndToEnd;
+namespace Approvals.Host.Tests.Support.Services;
 
 /// <summary>
 /// Shares the service on SQLite among classes, because a start costs more than most tests. They run one after the other. A test looks only at its own
