@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
-# Installs Airflow, NumPy, PowerShell, Vault, Temporal, Helm, Terraform, OpenTofu, nginx, sqlite3 and a Kubernetes API server
-# from conda-forge for the system tests. The tests look for them in the same cache folder.
-#   scripts/conda-programs.sh gate   installs only actionlint, which the gate tier needs too
+# Installs actionlint, Airflow, NumPy, PowerShell, Vault, Temporal, Helm, Terraform, OpenTofu, nginx, sqlite3 and a Kubernetes API server
+# from conda-forge for the release tier. The tests look for them in the same cache folder.
 set -euo pipefail
 cache="${XDG_CACHE_HOME:-$HOME/.cache}/approvals"
 
@@ -14,8 +13,6 @@ provide() {
 }
 
 provide actionlint actionlint=1.7.12
-[ "${1:-}" != gate ] || exit 0
-
 # Airflow 3.1.8 depends on a version of SQLAlchemy-Utils that fails to import with SQLAlchemy 2.1.
 provide airflow apache-airflow=3.1.8 python=3.12 "sqlalchemy<2.1"
 provide python python=3.12 numpy=2.3 pandas=2.3 matplotlib-base=3.10

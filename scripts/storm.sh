@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Breaks a cluster of three nodes on purpose, for as long as it is told to, and checks what is left. As root, on Debian with the packages
-# that ./test --system installs: every node gets a network namespace of its own.
+# that ./test --release installs: every node gets a network namespace of its own.
 #   scripts/storm.sh --minutes 80 [--seed N] [--clients N] [--report FILE] [--only WORD] [--no-build]
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -25,4 +25,4 @@ done
 
 project=tests/Approvals.Cluster.Tests
 [ "$build" = no ] || dotnet build "$project" -c Release --nologo --verbosity quiet -clp:ErrorsOnly
-exec dotnet test "$project" -c Release --no-build --nologo --filter 'FullyQualifiedName~StormTests&Tier=Soak' --logger "console;verbosity=detailed"
+exec dotnet test "$project" -c Release --no-build --nologo --filter 'FullyQualifiedName~StormTests&Tier=Release' --logger "console;verbosity=detailed"

@@ -57,7 +57,7 @@ repository() {
   echo "$folder"
 }
 
-# Prints one measurement for each target, in the format of the soak tests.
+# Prints one measurement for each target, in the format of the latency tests.
 latency_log() {
   PYTHONPATH=bench python3 -c 'import latency; print(*latency.TARGETS, *latency.BASELINES.values(), sep="\n")' \
     | sed 's/.*/Latency of &: 1 samples, p50 1.0 ms, p90 1.0 ms, p95 1.0 ms, p99 1.0 ms, max 1.0 ms/'

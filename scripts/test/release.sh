@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sourced by ./test and .ci/run. Provides the release files of the working tree and the servers of earlier releases.
+# Sourced by ./test. Provides the release files of the working tree and the servers of earlier releases.
 
 # Builds every release file for linux-x64, except the image, from the working tree into a folder.
 package_release() {

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sourced by ./test and ./lint. Runs test projects, keeps their output in $results, and counts their results.
+# Sourced by ./test. Runs test projects, keeps their output in $results, and counts their results.
 results="$PWD/TestResults"
 export VSTEST_ARTIFACTS_DIRECTORY=$results
 passed=0 failed=0 skipped=0 coverage=no
@@ -35,33 +35,32 @@ select_tests() {
   fi
 }
 
+is_selected() { grep -qE "$selected_projects" <<<"$1"; }
+
 # Runs the tests of one project that match a filter.
 run_project() {
   local label=$1 filter=$2 name=$3 code=0
   local project="Approvals.$name.Tests" output="$results/$label-$name"
-  [ -z "$selected_filter" ] || filter="($filter)&($selected_filter)"
+  [ -z "$selected_filter" ] || filter="${filter:+($filter)&}($selected_filter)"
   # Naming the assembly saves MSBuild more than a second.
   local -a target=("tests/$project/bin/Release/net11.0/$project.dll") collector=() settings=()
   # The server optimizes its hot methods without delay, which a process that lives for seconds never earns back. The values are hexadecimal.
   case "$label" in
     # A delay of 1 s. A 64 MiB nursery saves a tenth of the CPU time of an in-process server.
-    fast | exhaustive | pgbouncer) settings=(DOTNET_TC_CallCountingDelayMs=3E8 DOTNET_GCgen0size=4000000) ;;
+    default | ci | pgbouncer) settings=(DOTNET_TC_CallCountingDelayMs=3E8 DOTNET_GCgen0size=4000000) ;;
     # A delay of 5 s, because these servers are compiled ahead of time.
-    gate | system) settings=(DOTNET_TC_CallCountingDelayMs=1388) ;;
+    release) settings=(DOTNET_TC_CallCountingDelayMs=1388) ;;
   esac
   if [ "$coverage" = yes ]; then
     # Only the project file knows where the collector is. It also names run settings that leave out the PostgreSQL tests.
     target=("tests/$project/$project.csproj" -c Release --no-build -p:RunSettingsFilePath=)
     collector=(--collect "XPlat Code Coverage" -- DataCollectionRunSettings.DataCollectors.DataCollector.Configuration.{'Include=[Approvals.*]*,[approvals]*','Exclude=[*.Tests]*,[Approvals.Testing]*',SingleHit=true})
   fi
-  local verbosity=minimal
-  # The soak tests print their percentiles.
-  [ "$label" != soak ] || verbosity=detailed
   # The cluster tests add and remove network interfaces. Their own namespace hides that from the other programs on this machine.
   local -a isolation=()
   [ "$name" != Cluster ] || isolation=(unshare --net sh -c 'ip link set lo up && exec "$@"' sh)
-  "${isolation[@]}" env "${settings[@]}" dotnet test "${target[@]}" --nologo --filter "$filter" \
-    --logger "trx;LogFileName=$output.trx" --logger "console;verbosity=$verbosity" \
+  "${isolation[@]}" env "${settings[@]}" dotnet test "${target[@]}" --nologo ${filter:+--filter "$filter"} \
+    --logger "trx;LogFileName=$output.trx" --logger "console;verbosity=minimal" \
     --results-directory "$results" "${collector[@]}" >"$output.log" 2>&1 || code=$?
   echo "$code" >"$output.code"
   grep -vE '^(VSTest version|Test run for|Starting test|A total of|Results File|No test matches|$)' "$output.log" || true

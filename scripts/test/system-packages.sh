@@ -1,17 +1,16 @@
 #!/usr/bin/env bash
-# Installs the Debian packages that the system and soak tests need. Requires root.
-#   scripts/test/system-packages.sh gate | system | soak
+# Installs the Debian packages that CI and the release tier need. Requires root.
+#   scripts/test/system-packages.sh ci | release
 set -euo pipefail
 
-gate=(postgresql strace chromium chromium-headless-shell iproute2 iptables haproxy curl jq procps git gh time openssl)
-gate+=(python3-{setuptools,wheel,venv,yaml,cryptography})
-system=("${gate[@]}" postfix nginx apache2 libapache2-mod-auth-openidc prometheus systemd socat pgbouncer)
-system+=(python3-{aiosmtpd,pip})
+ci=(postgresql strace chromium chromium-headless-shell iproute2 iptables haproxy curl jq procps git gh time openssl)
+ci+=(python3-{setuptools,wheel,venv,yaml,cryptography})
+release=("${ci[@]}" postfix nginx apache2 libapache2-mod-auth-openidc prometheus systemd socat pgbouncer)
+release+=(python3-{aiosmtpd,pip} buildah debootstrap musl-tools)
 case "${1:-}" in
-  gate) wanted=("${gate[@]}") ;;
-  system) wanted=("${system[@]}") ;;
-  soak) wanted=("${system[@]}" buildah debootstrap musl-tools) ;;
-  *) echo "usage: $0 gate | system | soak" >&2; exit 2 ;;
+  ci) wanted=("${ci[@]}") ;;
+  release) wanted=("${release[@]}") ;;
+  *) echo "usage: $0 ci | release" >&2; exit 2 ;;
 esac
 [ "$(id -u)" = 0 ] || { echo "These tests need root, because they install Debian packages and create network namespaces." >&2; exit 1; }
 

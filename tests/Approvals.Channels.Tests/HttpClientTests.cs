@@ -42,7 +42,7 @@ public sealed class HttpClientTests
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Receiver_that_answers_no_connection_is_an_outage()
     {
         using var silent = await SilentHost.StartAsync(new IPEndPoint(IPAddress.Loopback, 0));

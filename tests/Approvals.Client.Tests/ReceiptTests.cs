@@ -81,7 +81,6 @@ public sealed class ReceiptTests
     }
 
     [Fact]
-    [Trait("Kind", "Property")]
     public void Receipt_with_any_random_change_is_refused() =>
         Testing.Rounds.Each(Testing.Rounds.Of(1000), seed => Should.Throw<ReceiptException>(() => Receipt.Verify(Changed(Signed.Text, new Random(seed)), Signed.KeySet)));
 

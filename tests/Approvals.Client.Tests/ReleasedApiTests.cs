@@ -5,15 +5,14 @@ using Approvals.Client.Tests.Support;
 namespace Approvals.Client.Tests;
 
 /// <summary>Programs that use the previous release's client still compile and load, unless they use what it hid from editors.</summary>
-[Trait("Tier", "System")]
-[Trait("Gate", "CI")]
+[Trait("Tier", "CI")]
 public sealed class ReleasedApiTests
 {
     private static readonly Assembly Current = typeof(ApprovalsClient).Assembly;
 
     private readonly Assembly released = new AssemblyLoadContext("released").LoadFromAssemblyPath(
         Environment.GetEnvironmentVariable("APPROVALS_RELEASED_CLIENT")
-        ?? throw new InvalidOperationException("This test needs the previous release's client. Run it with ./test --gate."));
+        ?? throw new InvalidOperationException("This test needs the previous release's client. Run it with ./test Client."));
 
     [Fact]
     public void Every_public_member_remains()

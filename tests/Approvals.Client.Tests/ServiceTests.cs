@@ -38,7 +38,7 @@ public sealed class ServiceTests(ServiceProcess service)
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Waits_survive_that_the_service_is_killed_and_started_again()
     {
         var client = NewClient(new SocketsHttpHandler());

@@ -1,1 +1,1 @@
-[assembly: AssemblyTrait("Tier", "System")]
+[assembly: AssemblyTrait("Tier", "CI")]

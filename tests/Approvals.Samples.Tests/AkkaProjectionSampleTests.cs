@@ -3,7 +3,7 @@ using Approvals.Samples.Tests.Support;
 namespace Approvals.Samples.Tests;
 
 [Collection(LiveServiceCollection.Name)]
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class AkkaProjectionSampleTests(LiveService service)
 {
     [Fact]

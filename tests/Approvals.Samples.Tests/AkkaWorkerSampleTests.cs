@@ -11,7 +11,7 @@ namespace Approvals.Samples.Tests;
 
 /// <summary>Restarts by a supervisor. The conformance suite kills the sample's process.</summary>
 [Collection(LiveServiceCollection.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class AkkaWorkerSampleTests(LiveService service)
 {
     [Theory]

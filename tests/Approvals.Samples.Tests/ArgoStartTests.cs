@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Http;
 namespace Approvals.Samples.Tests;
 
 /// <summary>How the Argo container starts its action. Each test has its own server, which it may freeze.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class ArgoStartTests : IAsyncLifetime
 {
     private const string Current = "current";

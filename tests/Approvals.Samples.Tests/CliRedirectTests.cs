@@ -4,7 +4,7 @@ using Approvals.Testing;
 namespace Approvals.Samples.Tests;
 
 [Collection(LiveServiceCollection.Name)]
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class CliRedirectTests(LiveService service)
 {
     [Fact]

@@ -6,7 +6,7 @@ namespace Approvals.Samples.Tests;
 
 /// <summary>The samples that connect the service with a workflow engine, against a fake of the engine's endpoint.</summary>
 [Collection(LiveServiceCollection.Name)]
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class EngineSampleTests(LiveService service)
 {
     /// <summary>A small stand-in for the engine runs the file, and treats HTTP answers as the engine does.</summary>

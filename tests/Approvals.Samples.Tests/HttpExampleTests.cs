@@ -10,8 +10,7 @@ namespace Approvals.Samples.Tests;
 
 /// <summary>The manual's HTTP example in the situations that the conformance suite does not have.</summary>
 [Collection(LiveServiceCollection.Name)]
-[Trait("Tier", "System")]
-[Trait("Gate", "CI")]
+[Trait("Tier", "CI")]
 public sealed class HttpExampleTests(LiveService service)
 {
     private const string NextLine = "the next line ran";

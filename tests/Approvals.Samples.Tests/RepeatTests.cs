@@ -5,7 +5,7 @@ namespace Approvals.Samples.Tests;
 
 /// <summary>What is asked when a step runs again, beside another one, or not to its end.</summary>
 [Collection(LiveServiceCollection.Name)]
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class RepeatTests(LiveService service) : IDisposable
 {
     private readonly JobWorkspace workspace = new();

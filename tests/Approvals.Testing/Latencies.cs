@@ -2,12 +2,13 @@ using System.Globalization;
 
 namespace Approvals.Testing;
 
-/// <summary>A distribution of measured durations, for the soak tier.</summary>
+/// <summary>A distribution of measured durations.</summary>
 public sealed class Latencies(IEnumerable<TimeSpan> samples)
 {
     private readonly TimeSpan[] sorted = [.. samples.Order()];
 
     /// <summary>Prints the distribution for <c>bench/latency.py</c>, which has a target for each name.</summary>
+    /// <remarks>The full name of the calling test contains "latency", so that <c>./test --release Latency</c> selects it.</remarks>
     /// <exception cref="InvalidOperationException">There are no samples.</exception>
     public void Print(string name, Action<string> writeLine)
     {

@@ -14,10 +14,9 @@ public sealed class MatrixTheoryDiscoverer(IMessageSink diagnosticMessageSink) :
         var ci = Sample(cases, theoryAttribute.GetNamedArgument<int>(nameof(MatrixTheoryAttribute.CiCases)));
         foreach (var testCase in cases.Except(fast))
         {
-            // A class can be in another tier as a whole.
-            testCase.Traits.TryAdd("Tier", ["Exhaustive"]);
-            if (!ci.Contains(testCase))
-                testCase.Traits.TryAdd("Gate", ["Excluded"]);
+            // The class can have a tier too. The later of the two applies.
+            testCase.Traits.TryAdd("Tier", []);
+            testCase.Traits["Tier"].Add(ci.Contains(testCase) ? "CI" : "Release");
         }
 
         return cases;

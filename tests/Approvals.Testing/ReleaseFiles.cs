@@ -4,5 +4,5 @@ namespace Approvals.Testing;
 public static class ReleaseFiles
 {
     public static string Folder => Environment.GetEnvironmentVariable("APPROVALS_RELEASE")
-        ?? throw new InvalidOperationException("This test needs the release files. Run it with ./test --gate, --system or --soak.");
+        ?? throw new InvalidOperationException("This test needs the release files. Run it with ./test --release.");
 }

@@ -1,6 +1,6 @@
 namespace Approvals.Testing;
 
-/// <summary>The servers of earlier releases, which the system and soak tiers build.</summary>
+/// <summary>The servers of earlier releases, which the release tier builds.</summary>
 public static class ReleasedServer
 {
     /// <summary>The server of the only release that can run beside this build.</summary>
@@ -15,6 +15,6 @@ public static class ReleasedServer
     {
         var release = Version.Parse(version);
         return Environment.GetEnvironmentVariable($"APPROVALS_RELEASED_HOST_{release.Major}_{release.Minor}")
-            ?? throw new InvalidOperationException($"This test needs version {version}. Run it with ./test --system or ./test --soak.");
+            ?? throw new InvalidOperationException($"This test needs version {version}. Run it with ./test --release.");
     }
 }

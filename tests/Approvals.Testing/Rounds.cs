@@ -4,7 +4,7 @@ using System.Security.Cryptography;
 namespace Approvals.Testing;
 
 /// <summary>
-/// The seed and the number of cases of a randomized test. The soak tier uses fresh seeds and ten times the cases.
+/// The seed and the number of cases of a randomized test. The release tier uses fresh seeds and ten times the cases.
 /// </summary>
 public static class Rounds
 {

@@ -15,7 +15,7 @@ public static class TestedPrograms
     public static string Cli => Environment.GetEnvironmentVariable("APPROVALS_CLI") ?? FrameworkDependentCli;
 
     public static string PackagedCli => Environment.GetEnvironmentVariable("APPROVALS_CLI")
-        ?? throw new InvalidOperationException("This test needs the packaged CLI. Run it with ./test --gate or --system.");
+        ?? throw new InvalidOperationException("This test needs the packaged CLI. Run it with ./test --release.");
 
     public static string FrameworkDependentCli => PathOf("Cli");
 

@@ -11,6 +11,7 @@ using Approvals.Testing;
 
 namespace Approvals.Actors.Tests.Cluster;
 
+[Trait("Tier", "Release")]
 public sealed class ChangeRelayTests : ClusterTest
 {
     [Fact]

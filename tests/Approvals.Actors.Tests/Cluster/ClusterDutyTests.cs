@@ -5,6 +5,7 @@ using Approvals.Testing;
 
 namespace Approvals.Actors.Tests.Cluster;
 
+[Trait("Tier", "Release")]
 public sealed class ClusterDutyTests : ClusterTest
 {
     [Fact]

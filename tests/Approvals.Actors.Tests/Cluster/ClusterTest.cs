@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Actors.Tests.Cluster;
 
 /// <summary>Base of tests with several real actor systems in this process, which are the members of one cluster over one real database.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "CI")]
 [Trait("Needs", "PostgreSQL")]
 public abstract class ClusterTest : IAsyncLifetime
 {

@@ -6,6 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Actors.Tests.Cluster;
 
 /// <summary>One node loses its database, but still reaches the other node and keeps its shards.</summary>
+[Trait("Tier", "Release")]
 public sealed class DatabasePartitionTests : ClusterTest
 {
     [Fact]

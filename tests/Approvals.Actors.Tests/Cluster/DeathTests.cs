@@ -4,6 +4,7 @@ namespace Approvals.Actors.Tests.Cluster;
 /// One or two nodes die at once. Second deaths and partitions have classes of their own, because the tests of one class run one after the other, and
 /// these wait most of their time.
 /// </summary>
+[Trait("Tier", "Release")]
 public sealed class DeathTests : ClusterTest
 {
     [Theory]

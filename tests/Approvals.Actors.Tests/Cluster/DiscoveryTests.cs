@@ -3,6 +3,7 @@ using Approvals.Testing;
 
 namespace Approvals.Actors.Tests.Cluster;
 
+[Trait("Tier", "Release")]
 public sealed class DiscoveryTests : ClusterTest
 {
     [Fact]

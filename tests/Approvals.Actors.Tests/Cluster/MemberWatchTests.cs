@@ -10,7 +10,7 @@ using AkkaCluster = Akka.Cluster.Cluster;
 namespace Approvals.Actors.Tests.Cluster;
 
 /// <summary>Runs <see cref="MemberWatch"/> in a cluster of one real node.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class MemberWatchTests : TestKit
 {
     private const string Clustered = """

@@ -9,6 +9,7 @@ using Approvals.Testing;
 namespace Approvals.Actors.Tests.Cluster;
 
 /// <summary>The reasons for which a node ends itself, and how a node leaves the cluster in order.</summary>
+[Trait("Tier", "Release")]
 public sealed class NodeEndTests : ClusterTest
 {
     [Fact]

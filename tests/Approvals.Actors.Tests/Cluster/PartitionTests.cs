@@ -1,6 +1,7 @@
 namespace Approvals.Actors.Tests.Cluster;
 
 /// <summary>No node reaches another one, but all reach the database.</summary>
+[Trait("Tier", "Release")]
 public sealed class PartitionTests : ClusterTest
 {
     [Theory]

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Approvals.Actors.Tests.Cluster;
 
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class ProcessExitTests
 {
     [Fact]

@@ -7,6 +7,7 @@ using Approvals.Testing;
 namespace Approvals.Actors.Tests.Cluster;
 
 /// <summary>Each node has a database of its own, so that only the test makes them connect.</summary>
+[Trait("Tier", "Release")]
 public sealed class ReconnectionTests : ClusterTest
 {
     [Fact]

@@ -2,6 +2,7 @@ using Approvals.Actors.Tests.Support;
 
 namespace Approvals.Actors.Tests.Cluster;
 
+[Trait("Tier", "Release")]
 public sealed class RemotingTests : ClusterTest, IDisposable
 {
     private readonly TestCertificates certificates = new();

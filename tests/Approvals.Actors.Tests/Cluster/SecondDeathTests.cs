@@ -4,6 +4,7 @@ using System.Net.Sockets;
 namespace Approvals.Actors.Tests.Cluster;
 
 /// <summary>A second node dies after the first.</summary>
+[Trait("Tier", "Release")]
 public sealed class SecondDeathTests : ClusterTest
 {
     [Fact]

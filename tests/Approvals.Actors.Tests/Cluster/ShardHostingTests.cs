@@ -13,6 +13,7 @@ namespace Approvals.Actors.Tests.Cluster;
 public sealed class ShardHostingTests : ClusterTest
 {
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Every_shard_has_exactly_one_host_also_after_a_node_died()
     {
         var nodes = await StartAtOnceAsync("a", "b");
@@ -24,7 +25,6 @@ public sealed class ShardHostingTests : ClusterTest
     }
 
     [Fact]
-    [Trait("Gate", "CI")]
     public async Task Entity_answers_commands_from_any_node_and_starts_on_another_node_when_its_node_died()
     {
         var nodes = await StartAtOnceAsync("a", "b");
@@ -47,6 +47,7 @@ public sealed class ShardHostingTests : ClusterTest
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Answer_about_an_approval_that_is_larger_than_a_frame_arrives_without_the_approval()
     {
         var nodes = await StartAtOnceAsync("a", "b");
@@ -66,7 +67,6 @@ public sealed class ShardHostingTests : ClusterTest
     }
 
     [Fact]
-    [Trait("Gate", "CI")]
     public async Task Stand_in_answers_while_a_shard_has_no_host_and_no_command_is_lost()
     {
         var (owner, other, id) = await StartSettledAsync(linked: false);
@@ -90,6 +90,7 @@ public sealed class ShardHostingTests : ClusterTest
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Stand_in_answers_for_a_node_that_falls_silent_before_its_heartbeats_are_missed()
     {
         var (owner, other, id) = await StartSettledAsync(linked: true, hocon: "akka.cluster.failure-detector.acceptable-heartbeat-pause = 10m");
@@ -101,6 +102,7 @@ public sealed class ShardHostingTests : ClusterTest
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Heartbeats_of_other_members_are_published_under_their_addresses()
     {
         var (owner, other, _) = await StartSettledAsync(linked: false);

@@ -14,7 +14,7 @@ namespace Approvals.Actors.Tests.Entities;
 
 /// <summary>The freezes are written by separate storage services, so the nodes receive no signal.</summary>
 [Trait("Needs", "PostgreSQL")]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class FreezeReleaseTests : IAsyncLifetime
 {
     private ClusterDatabase database = null!;

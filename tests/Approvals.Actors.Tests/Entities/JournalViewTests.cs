@@ -18,7 +18,7 @@ namespace Approvals.Actors.Tests.Entities;
 
 /// <summary>Other programs read the journal through the view <c>akka_journal</c>, with the read journal of Akka.Persistence.Sql.</summary>
 /// <remarks>That library has a 5 s real-time timeout, which a paused machine exceeds.</remarks>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 [Trait("Needs", "PostgreSQL")]
 public sealed class JournalViewTests : IDisposable
 {

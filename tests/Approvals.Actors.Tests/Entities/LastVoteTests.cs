@@ -11,7 +11,6 @@ using Xunit.Abstractions;
 namespace Approvals.Actors.Tests.Entities;
 
 /// <summary>The deciding vote and the timeout arrive on two nodes while the clocks of both nodes and of the database pass the deadline.</summary>
-[Trait("Kind", "Property")]
 public sealed class LastVoteTests(ITestOutputHelper output)
 {
     private const int GroupSize = 200;
@@ -20,7 +19,7 @@ public sealed class LastVoteTests(ITestOutputHelper output)
     private static readonly TimeSpan Step = TimeSpan.FromMicroseconds(250);
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public Task Race_of_the_last_vote_and_the_timeout_has_one_decision_that_every_caller_receives() => Rounds.RunAsync(async seed =>
     {
         var rounds = Rounds.Of(600);

@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Actors.Tests.Entities;
 
 /// <summary>Another program holds a lock for longer than the service's lock timeout, which passes in real time.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 [Trait("Needs", "PostgreSQL")]
 public sealed class NeighbourTests : IAsyncLifetime
 {

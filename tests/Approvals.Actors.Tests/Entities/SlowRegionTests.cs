@@ -12,7 +12,7 @@ using Approvals.Testing;
 namespace Approvals.Actors.Tests.Entities;
 
 /// <summary>A command that reaches the shard some seconds late, while a stand-in executes it. Both are real entities over a real database.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 [Trait("Needs", "PostgreSQL")]
 public sealed class SlowRegionTests : IAsyncLifetime
 {

@@ -20,7 +20,7 @@ public sealed class StaleEntityTests : IAsyncLifetime
     public async Task DisposeAsync() => await node.DisposeAsync();
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Stale_entity_in_a_batch_of_300_is_rejected_alone_and_every_command_succeeds()
     {
         const int Entities = 300;

@@ -22,7 +22,7 @@ public sealed class StateReadsTests : IDisposable
     public void Dispose() => reads.Dispose();
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Thousand_entities_that_recover_at_once_share_a_few_queries()
     {
         var created = CommandSteps.Create(Guid.CreateVersion7(), journal.Now).After;

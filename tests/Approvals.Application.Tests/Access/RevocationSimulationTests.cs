@@ -19,7 +19,6 @@ namespace Approvals.Application.Tests.Access;
 /// Two nodes resolve callers while permissions are revoked and granted, answers are delayed, reordered and lost, and failovers lose commits. Each answer of a
 /// node must match a state that the database had after the node's last refresh began.
 /// </summary>
-[Trait("Kind", "Property")]
 public sealed class RevocationSimulationTests(ITestOutputHelper output)
 {
     private static readonly string[] Permissions =
@@ -29,7 +28,7 @@ public sealed class RevocationSimulationTests(ITestOutputHelper output)
     private int mustRefuse;
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public Task Node_that_has_seen_the_new_token_never_grants_a_revoked_permission() => Rounds.RunAsync(async seed =>
     {
         var random = new Random(seed);

@@ -15,7 +15,6 @@ namespace Approvals.Application.Tests.Allowances;
 /// Two nodes carry out random grants, requests, ends and policy changes at once, while time passes and nodes die. The oracle checks every commit. Afterwards, while nothing else
 /// happens, it also says for each request who or what decides.
 /// </summary>
-[Trait("Kind", "Property")]
 public sealed class AllowanceHistoryTests
 {
     private static readonly int Histories = Rounds.Of(500);
@@ -25,7 +24,7 @@ public sealed class AllowanceHistoryTests
     private static readonly Caller[] Requesters = [new(Principal.Service("one"), [], Roles.Requester), new(Principal.Service("two"), [], Roles.Requester)];
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Nothing_is_approved_that_nobody_allowed_and_everything_that_somebody_did()
     {
         var totals = new Totals();

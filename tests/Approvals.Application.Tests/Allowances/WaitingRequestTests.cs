@@ -12,7 +12,6 @@ using Approvals.Testing;
 namespace Approvals.Application.Tests.Allowances;
 
 /// <summary>A grant approves the matching requests that are already waiting. The tests use the thread pool, because <see cref="Turns"/> resumes calls inline.</summary>
-[Trait("Kind", "Property")]
 public sealed class WaitingRequestTests
 {
     private static readonly Caller Agent = new(Principal.Service("agent"), [], Roles.Requester);
@@ -43,7 +42,7 @@ public sealed class WaitingRequestTests
     });
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public Task Uses_equal_approvals_when_two_nodes_create_cancel_and_reject_concurrently() => Task.Run(() => Rounds.Each(Rounds.Of(300), seed =>
     {
         var world = new World(seed);

@@ -4,7 +4,6 @@ using Approvals.Testing;
 
 namespace Approvals.Application.Tests.Audit;
 
-[Trait("Kind", "Property")]
 public sealed class AuditRootCalculatorTests
 {
     private const int Block = MerkleBlock.Size;

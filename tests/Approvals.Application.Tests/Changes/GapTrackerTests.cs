@@ -3,7 +3,6 @@ using Approvals.Testing;
 
 namespace Approvals.Application.Tests.Changes;
 
-[Trait("Kind", "Property")]
 public sealed class GapTrackerTests
 {
     private readonly GapTracker gaps = new(10);

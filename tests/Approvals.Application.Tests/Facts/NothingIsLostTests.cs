@@ -10,8 +10,7 @@ using Approvals.Testing;
 namespace Approvals.Application.Tests.Facts;
 
 /// <summary>Every value of a random context is shown, masked or counted as omitted. The tests judge only the displayed text.</summary>
-[Trait("Kind", "Property")]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed partial class NothingIsLostTests
 {
     private const string Patch = "commit 1234567\n\n    Fix\n\ndiff --git a/a b/b\nrename from a\nrename to b\ndiff --git a/c b/c\nold mode 100644\nnew mode 100755\n"

@@ -16,8 +16,7 @@ namespace Approvals.Application.Tests.People;
 /// Random people whose names, addresses and groups change, and who act through every door, on one approval. Nobody counts twice, approves their own request or
 /// inherits a vote, and nobody else is kept from voting: <see cref="NaiveIdentities"/> says who is who.
 /// </summary>
-[Trait("Kind", "Property")]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class OnePersonTests
 {
     private static readonly int Histories = Rounds.Of(1_000);

@@ -15,7 +15,6 @@ using Approvals.Testing;
 namespace Approvals.Application.Tests.Routing;
 
 /// <summary>Compares previews, examples and replays with real requests, on random policies that use facts.</summary>
-[Trait("Kind", "Property")]
 public sealed class FactAgreementTests
 {
     private static readonly RequestDefaults Defaults = new();
@@ -25,7 +24,7 @@ public sealed class FactAgreementTests
     private readonly HashSet<string> seen = new(StringComparer.Ordinal);
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Preview_examples_and_replay_agree_with_real_requests()
     {
         // Without a synchronization context, a call continues only within Turns.Step.

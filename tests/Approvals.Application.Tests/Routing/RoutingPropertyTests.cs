@@ -14,7 +14,6 @@ using static Approvals.Testing.NaiveEvaluator;
 namespace Approvals.Application.Tests.Routing;
 
 /// <summary>Runs random policies and contexts through the real preview and create services, and compares the results with a naive evaluator.</summary>
-[Trait("Kind", "Property")]
 public sealed class RoutingPropertyTests
 {
     private const string Refused = "refused";
@@ -27,7 +26,7 @@ public sealed class RoutingPropertyTests
     private readonly Dictionary<string, int> seen = new(StringComparer.Ordinal);
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Routing_matches_a_naive_evaluator_and_never_weakens_when_data_is_missing()
     {
         var rounds = Rounds.Of(1_000);

@@ -11,7 +11,7 @@ namespace Approvals.Channels.Tests.Deliveries;
 public sealed class AdaptiveDelayTests
 {
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Overdue_deadlines_slow_deliveries_down_but_never_stop_them()
     {
         var database = await Databases.NewAsync(DatabaseOptions.Sqlite);

@@ -49,7 +49,7 @@ public abstract class CrashTests(string provider) : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Request_with_many_deliveries_crashes_the_node_twice_and_is_then_sent_as_minimal_messages()
     {
         isFatal = message => IsPoison(message) && !message.IsMinimal && message.Destination != "default";
@@ -66,7 +66,7 @@ public abstract class CrashTests(string provider) : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Minimal_message_that_crashes_the_node_fails_visibly_and_an_operator_can_send_it_again()
     {
         isFatal = message => message.Event == NotificationKind.Requested && email.Messages.Contains(message);
@@ -105,7 +105,7 @@ public abstract class CrashTests(string provider) : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Digest_that_crashes_the_node_becomes_minimal_and_its_requests_are_not_blamed()
     {
         options = new ChannelsOptions { Delivery = options.Delivery, Digest = new DigestOptions { After = 1, Window = TimeSpan.FromMinutes(10) } };

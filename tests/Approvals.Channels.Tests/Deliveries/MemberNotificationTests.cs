@@ -13,7 +13,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Channels.Tests.Deliveries;
 
 /// <summary>Messages to the members of a group, from the event to the channel.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class MemberNotificationTests : IAsyncLifetime
 {
     private static readonly Principal Security = Principal.Group("security");

@@ -17,7 +17,6 @@ namespace Approvals.Channels.Tests.Deliveries;
 /// <summary>
 /// Random users and requests on a real database. The oracle judges by the generated descriptions, and calls no rule of the product.
 /// </summary>
-[Trait("Kind", "Property")]
 public sealed class MemberPropertyTests
 {
     private const int UserCount = 16;
@@ -40,7 +39,7 @@ public sealed class MemberPropertyTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public Task Every_known_voter_is_reached_and_nobody_else_gets_content() => Rounds.RunAsync(async seed =>
     {
         var random = new Random(seed);

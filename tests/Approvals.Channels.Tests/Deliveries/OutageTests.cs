@@ -27,7 +27,7 @@ public sealed class OutageTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Deliveries_are_all_sent_after_an_outage_of_three_hours()
     {
         webhook.Answer = (_, _) => FakeChannel.Later("connection refused");
@@ -49,7 +49,7 @@ public sealed class OutageTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Delivery_that_waits_alone_is_sent_within_minutes_after_a_short_outage()
     {
         webhook.Answer = (_, _) => throw new HttpRequestException(HttpRequestError.ConnectionError, "connection refused");

@@ -2,6 +2,5 @@ using Approvals.Storage;
 
 namespace Approvals.Channels.Tests.Deliveries;
 
-[Trait("Tier", "Exhaustive")]
-[Trait("Gate", "Excluded")]
+[Trait("Tier", "Release")]
 public sealed class PostgresCrashTests() : CrashTests(DatabaseOptions.Postgres);

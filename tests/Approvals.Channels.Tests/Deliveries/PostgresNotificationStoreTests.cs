@@ -2,5 +2,5 @@ using Approvals.Storage;
 
 namespace Approvals.Channels.Tests.Deliveries;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresNotificationStoreTests() : NotificationStoreTests(DatabaseOptions.Postgres);

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Approvals.Channels.Tests.Deliveries;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresRobustnessTests() : RobustnessTests(DatabaseOptions.Postgres)
 {
     [Fact]

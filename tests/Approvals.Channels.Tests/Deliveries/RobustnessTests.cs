@@ -152,8 +152,7 @@ public abstract class RobustnessTests(string provider) : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Tier", "System")]
-    [Trait("Gate", "CI")]
+    [Trait("Tier", "CI")]
     public async Task Deliveries_all_arrive_and_free_their_places_when_each_step_of_sending_throws()
     {
         FaultyQueue? queue = null;
@@ -198,7 +197,6 @@ public abstract class RobustnessTests(string provider) : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Kind", "Property")]
     public async Task Messages_to_one_destination_about_one_approval_keep_their_order()
     {
         var seed = Rounds.Seed();

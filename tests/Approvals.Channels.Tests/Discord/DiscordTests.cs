@@ -167,7 +167,7 @@ public sealed class DiscordTests : IAsyncLifetime
     }
 
     [Theory]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [InlineData("<&>👩‍👩‍👧‍👦")]
     [InlineData("*")]
     [InlineData("[a](https://example.com/a/long/address) ")]

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Approvals.Channels.Tests.Email;
 
 /// <summary>The mails that the channel sends, as a real mail server receives them and another program reads them.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class ReceivedMailTests(MailServers servers) : IClassFixture<MailServers>
 {
     private static readonly TemplateStore Templates = new(null, TimeProvider.System, NullLogger<TemplateStore>.Instance);

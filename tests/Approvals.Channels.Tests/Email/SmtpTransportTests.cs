@@ -10,7 +10,7 @@ using MimeKit.Cryptography;
 namespace Approvals.Channels.Tests.Email;
 
 /// <summary>Sends mails to real servers: encryption, sign-in, and sessions that are used again.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class SmtpTransportTests(MailServers servers) : IClassFixture<MailServers>
 {
     private static readonly TimeSpan PauseAfterRefusal = TimeSpan.FromSeconds(30);

@@ -11,7 +11,7 @@ using Microsoft.Extensions.Time.Testing;
 namespace Approvals.Channels.Tests.Email;
 
 /// <summary>Mails over a real Postfix with <c>smtpd_helo_required</c> and <c>reject_non_fqdn_helo_hostname</c>.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class StrictServerTests : IAsyncLifetime
 {
     private readonly FakeTimeProvider time = new(new DateTimeOffset(2026, 1, 31, 9, 30, 0, TimeSpan.Zero));

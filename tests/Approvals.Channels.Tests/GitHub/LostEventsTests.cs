@@ -11,7 +11,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Approvals.Channels.Tests.GitHub;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class LostEventsTests
 {
     private const string List = "/app/hook/deliveries";

@@ -2,6 +2,5 @@ using Approvals.Storage;
 
 namespace Approvals.Channels.Tests.OutOfOffice;
 
-[Trait("Tier", "Exhaustive")]
-[Trait("Gate", "Excluded")]
+[Trait("Tier", "Release")]
 public sealed class PostgresPendingDelegationTests() : PendingDelegationTests(DatabaseOptions.Postgres);

@@ -148,7 +148,7 @@ public sealed class SlackTests : IAsyncLifetime
     }
 
     [MatrixTheory(2)]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [InlineData(200, "block_mismatch", null)]
     [InlineData(200, "cant_update_message", null)]
     [InlineData(200, "edit_window_closed", null)]
@@ -188,7 +188,7 @@ public sealed class SlackTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Card_loses_its_buttons_also_when_the_operators_template_of_the_decision_has_no_rich_text()
     {
         var folder = Directory.CreateTempSubdirectory("approvals-templates-").FullName;
@@ -385,7 +385,7 @@ public sealed class SlackTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Long_texts_stay_within_the_limits_of_Slack()
     {
         var wide = new string('<', 200);

@@ -74,7 +74,7 @@ public sealed class TeamsTests : IAsyncLifetime
     ];
 
     [Theory]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [MemberData(nameof(LongDescriptions))]
     public async Task Card_that_is_too_long_keeps_the_short_facts_and_says_that_there_is_more(string description)
     {

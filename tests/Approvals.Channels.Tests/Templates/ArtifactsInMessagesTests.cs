@@ -22,7 +22,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Approvals.Channels.Tests.Templates;
 
 /// <summary>Messages include artifacts verbatim, and offer Approve only if they include all of them.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ArtifactsInMessagesTests
 {
     private static readonly string[] Channels = ["slack", "email text", "email html", "teams", "discord"];

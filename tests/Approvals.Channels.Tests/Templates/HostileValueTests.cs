@@ -19,7 +19,7 @@ namespace Approvals.Channels.Tests.Templates;
 /// Text that people write cannot change a message: with any value of the corpora, in every place that a requester or an approver can fill, the
 /// message has the same structure as with a harmless word.
 /// </summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed partial class HostileValueTests
 {
     private const string Harmless = "word";

@@ -12,7 +12,7 @@ using static Approvals.Channels.Tests.Templates.ArtifactsInMessagesTests;
 namespace Approvals.Channels.Tests.Templates;
 
 /// <summary>Messages show the verified facts of a workload in a frame that no text of a request can produce.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class VerifiedFactsInMessagesTests
 {
     private const string Heading = "Verified by GitHub Actions";

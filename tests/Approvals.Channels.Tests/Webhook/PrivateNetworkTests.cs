@@ -75,7 +75,7 @@ public sealed class PrivateNetworkTests
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Webhook_connects_to_another_address_of_the_host_when_others_are_silent()
     {
         await using var receiver = await Receiver.StartAsync();

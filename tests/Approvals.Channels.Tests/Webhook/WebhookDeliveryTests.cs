@@ -10,7 +10,7 @@ using Microsoft.Extensions.Time.Testing;
 namespace Approvals.Channels.Tests.Webhook;
 
 /// <summary>Events on their way to an endpoint that refuses some of them. The clock is virtual.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class WebhookDeliveryTests : IAsyncLifetime
 {
     private readonly FakeTimeProvider time = new(new DateTimeOffset(2026, 1, 31, 9, 30, 0, TimeSpan.Zero));

@@ -15,7 +15,7 @@ public sealed class CompletionTests
     [InlineData("approvals request --wa", "--wait", "--wait-for")]
     [InlineData("approvals list -o ", "json", "table")]
     [InlineData("approvals request --on-timeout re", "reject")]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Bash_completes_commands_options_and_values(string line, params string[] expected)
     {
         var script = await Script.Value;

@@ -6,7 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Commands;
 
 /// <summary><c>approvals deployments</c> against the real server.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class DeploymentsTests(RealService service) : IClassFixture<RealService>, IDisposable
 {
     private static readonly string Root = Tokens.Create("root", ["operator", "requester"], []);

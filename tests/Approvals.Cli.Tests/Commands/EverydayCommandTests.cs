@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Commands;
 
 /// <summary><c>status</c>, <c>comment</c>, <c>show --web</c>, lists and the log of <c>run</c>.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class EverydayCommandTests(RealService service) : IClassFixture<RealService>
 {
     private const string Pending = "GET /api/approvals/pending";
@@ -101,7 +101,7 @@ public sealed class EverydayCommandTests(RealService service) : IClassFixture<Re
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Narrow_terminal_keeps_titles()
     {
         var id = await CreateAsync(Requester, "Deploy the billing service to production in Europe", "--workflow", "narrow");

@@ -3,7 +3,7 @@ using Approvals.Testing;
 
 namespace Approvals.Cli.Tests.Commands;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class EveryonePolicyTests(RealService service) : IClassFixture<RealService>
 {
     [Fact]

@@ -4,7 +4,7 @@ using Approvals.Testing;
 
 namespace Approvals.Cli.Tests.Commands;
 
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class FreezeServerTests(RealService service) : IClassFixture<RealService>
 {
     private static readonly string Operator = Tokens.Create("ann", ["approver", "operator"], []);

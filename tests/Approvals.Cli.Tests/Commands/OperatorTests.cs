@@ -180,7 +180,7 @@ public sealed class OperatorTests
 
     /// <summary>The service of an archive is a program, and brings its own .NET.</summary>
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Commands_of_the_host_start_a_program_as_it_is() =>
         (await Shell.RunAsync("approvals doctor --send-to ann@example.com", [("APPROVALS_HOST_DLL", "/bin/echo")])).Output.ShouldBe("doctor --send-to ann@example.com\n");
 

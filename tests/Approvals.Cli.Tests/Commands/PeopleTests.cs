@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Commands;
 
 /// <summary>The commands for people and groups, against the real server.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PeopleTests(RealService service) : IClassFixture<RealService>
 {
     private const string Bob = "bob@example.com";

@@ -4,7 +4,7 @@ using Approvals.Testing;
 
 namespace Approvals.Cli.Tests.Commands;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PolicyWarningTests(RealService service) : IClassFixture<RealService>
 {
     private const string Risky = """{"name":"risky","form":[{"name":"system"}]}""";

@@ -11,7 +11,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Commands;
 
 /// <summary>Requests for changes and comments reach jobs, programs and agents from the real server.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class RequestChangesTests(RealService service) : IClassFixture<RealService>
 {
     private const string Question = "Why?\n::error::No\u202e ##vso[task.complete]";

@@ -8,7 +8,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Commands;
 
 /// <summary>What the commands do with revoked and expired approvals, against the real server.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class RevocationTests(RealService service) : IClassFixture<RealService>, IDisposable
 {
     private static readonly string Requester = Tokens.Create("ci", ["requester"], []);
@@ -113,7 +113,7 @@ public sealed class RevocationTests(RealService service) : IClassFixture<RealSer
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Workflow_asks_again_for_an_indirect_approval_that_has_expired()
     {
         var running = RunWorkflowAsync(Chain(dbaValidForMs: 5_000), CancellationToken.None);

@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Commands;
 
 /// <summary>Dry runs, replays and revocations against the real server.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class RoutingTests(RealService service) : IClassFixture<RealService>, IDisposable
 {
     private static readonly string Shop = Tokens.Create("shop", ["requester"], []);

@@ -6,7 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Commands;
 
 /// <summary>The tool as it is installed, in a real shell, against the real service.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed partial class ServiceTests(RealService service) : IClassFixture<RealService>
 {
     private static readonly string Requester = Tokens.Create("ci", ["requester"], []);

@@ -3,7 +3,7 @@ using Approvals.Testing;
 
 namespace Approvals.Cli.Tests.Commands;
 
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class VotingDeadlineTests(RealService service) : IClassFixture<RealService>
 {
     private const string Rejects = "before the start time. The request is rejected if it still needs votes then. ";

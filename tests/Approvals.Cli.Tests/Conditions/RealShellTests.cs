@@ -9,7 +9,7 @@ using Xunit.Abstractions;
 namespace Approvals.Cli.Tests.Conditions;
 
 /// <summary>Runs the lines that <c>runsOnly</c> accepts in bash and dash, with programs that only record their calls.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class RealShellTests(ITestOutputHelper output) : IDisposable
 {
     /// <summary>Prints the number of each line that calls an unlisted program or writes a file, even in the background.</summary>
@@ -59,7 +59,6 @@ public sealed class RealShellTests(ITestOutputHelper output) : IDisposable
     public void Dispose() => Directory.Delete(folder, recursive: true);
 
     [Fact]
-    [Trait("Kind", "Property")]
     public Task Accepted_line_runs_no_unlisted_program_and_writes_no_file() => Rounds.RunAsync(async seed =>
     {
         var random = new Random(seed);

@@ -26,7 +26,7 @@ public sealed class NoServerTests : IDisposable
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Request_says_that_nothing_was_sent_and_names_the_URL()
     {
         var run = await Shell.RunAsync($"approvals request --title Deploy --url {Url} --token secret");

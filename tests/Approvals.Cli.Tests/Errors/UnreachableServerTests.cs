@@ -5,7 +5,7 @@ using Approvals.Cli.Tests.Support;
 namespace Approvals.Cli.Tests.Errors;
 
 /// <summary>The tool's real retries and time limits, against a port that does not respond.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class UnreachableServerTests : IDisposable
 {
     private const string Hook = """approvals hook claude-code <<< '{"hook_event_name":"PreToolUse","tool_name":"Bash","tool_input":{"command":"ls"},"tool_use_id":"t"}'""";

@@ -9,7 +9,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Evidence;
 
 /// <summary>Exports evidence from the real server, and verifies it offline.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class EvidenceTests(RealService service) : IClassFixture<RealService>, IDisposable
 {
     private static readonly string Everything = Tokens.Create("olivia", ["requester", "operator", "auditor"], []);

@@ -7,7 +7,6 @@ using Approvals.Cli.Tests.Support;
 namespace Approvals.Cli.Tests.Help;
 
 /// <summary>Checks docs/reference/command-line.md against the command tree. Run with UPDATE_GOLDEN=1 to regenerate the reference.</summary>
-[Trait("Tier", "Lint")]
 public sealed partial class DocumentationTests
 {
     private static readonly string Page = File.ReadAllText(Built.Documentation);

@@ -7,8 +7,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Hooks;
 
 /// <summary>The command as an agent starts it, in a shell, against the real service.</summary>
-[Trait("Tier", "System")]
-[Trait("Gate", "CI")]
+[Trait("Tier", "CI")]
 public sealed class HookCommandTests(RealService service) : IClassFixture<RealService>
 {
     private const string Call = """{"session_id":"SESSION","cwd":"/srv/shop","hook_event_name":"PreToolUse","tool_name":"Bash","tool_input":{"command":"npm test"},"tool_use_id":"toolu_1"}""";

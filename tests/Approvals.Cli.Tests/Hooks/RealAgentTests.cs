@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Hooks;
 
 /// <summary>The real coding agents with the generated settings, the real service and a scripted model, in a network namespace that has only loopback.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class RealAgentTests
 {
     private static readonly string[] Approved = ["approval", "edit-approval"];
@@ -96,7 +96,7 @@ public sealed class RealAgentTests
     private static async Task<List<JsonElement>> RunAsync(string agent, string[] situations)
     {
         var folder = Path.Combine(Built.Root, "tests/coding-agents");
-        Directory.Exists(Path.Combine(folder, "node_modules")).ShouldBeTrue("run 'npm ci' in tests/coding-agents, or ./test --system");
+        Directory.Exists(Path.Combine(folder, "node_modules")).ShouldBeTrue("run 'npm ci' in tests/coding-agents, or ./test --release");
         using var shell = new Shell(
             $"""exec unshare --map-root-user --net --pid --fork --kill-child --mount-proc node "$FOLDER/run.mjs" "$HOST" "$CLI" {agent} {string.Join(' ', situations)}""",
             ("FOLDER", folder), ("HOST", TestedPrograms.Server), ("CLI", Built.ToolFolder), ("SIGNING_KEY", Tokens.SigningKey), ("OPERATOR_TOKEN", Tokens.Create("ann", ["approver", "operator"], [])));

@@ -6,7 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Hooks;
 
 /// <summary>The hooks for Windows under a real PowerShell, started as the agents start them, against the real server.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class RealPowerShellTests(RealService service) : IClassFixture<RealService>, IDisposable
 {
     private const string PowerShell = """

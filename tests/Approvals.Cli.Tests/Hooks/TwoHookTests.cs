@@ -6,7 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Hooks;
 
 /// <summary>A call that reaches the user's hook and the project's hook, against the real server.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class TwoHookTests(RealService service) : IClassFixture<RealService>, IDisposable
 {
     private const string ClaudeCall = """{"hook_event_name":"PreToolUse","tool_name":"Bash","tool_input":{},"tool_use_id":"1"}""";

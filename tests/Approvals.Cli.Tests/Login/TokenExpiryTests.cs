@@ -7,7 +7,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Login;
 
 /// <summary>Commands that wait on the real server while their workload tokens expire.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class TokenExpiryTests : IAsyncLifetime, IDisposable
 {
     private static readonly TimeSpan ShortLifetime = TimeSpan.FromSeconds(5);

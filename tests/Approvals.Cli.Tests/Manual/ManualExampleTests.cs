@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 namespace Approvals.Cli.Tests.Manual;
 
 /// <summary>Runs the manual's examples as printed, with scripts/examples. docs/contribute/manual.md describes that program.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "CI")]
 public sealed class ManualExampleTests(ITestOutputHelper log)
 {
     private const string TerraformPage = "docs/integrate/terraform.md";
@@ -13,13 +13,15 @@ public sealed class ManualExampleTests(ITestOutputHelper log)
     private static string TerraformPath => Path.GetDirectoryName(CondaPrograms.PathOf("terraform")) + ":";
 
     [Fact]
-    [Trait("Gate", "CI")]
+    [Trait("Tier", "Release")]
     public Task Examples_print_what_the_manual_shows() => FollowAsync($"--without {TerraformPage}");
 
     [Fact]
+    [Trait("Tier", "Release")]
     public Task Terraform_example_prints_what_the_manual_shows() => FollowAsync(TerraformPage, TerraformPath);
 
     [Fact]
+    [Trait("Tier", "Release")]
     public Task Examples_of_the_previous_release_still_run() => FollowAsync("--previous", TerraformPath);
 
     [Theory]
@@ -44,7 +46,6 @@ public sealed class ManualExampleTests(ITestOutputHelper log)
     }
 
     [Theory]
-    [Trait("Gate", "CI")]
     [InlineData("text", "Approved at 2027-01-04 10:00:00Z", "Approved at 2031-02-03 11:22:33Z", true)]
     [InlineData("text", "Approved by ann", "Approved by bob", false)]
     [InlineData("text", "Approved", "Approved\nWarning", false)]

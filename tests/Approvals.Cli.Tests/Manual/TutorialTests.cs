@@ -7,7 +7,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Manual;
 
 /// <summary>Acts on the sample requests that docs/start/tutorial.md names. scripts/examples runs the commands of that page.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed partial class TutorialTests : IDisposable
 {
     private static readonly string Page = File.ReadAllText(Path.Combine(Built.Root, "docs/start/tutorial.md"));

@@ -110,8 +110,7 @@ public sealed class RunnerCommandTests
     }
 
     [Fact]
-    [Trait("Tier", "System")]
-    [Trait("Gate", "CI")]
+    [Trait("Tier", "CI")]
     public async Task Output_of_a_job_reaches_the_runner_unchanged()
     {
         using var folder = new ScratchFolder();

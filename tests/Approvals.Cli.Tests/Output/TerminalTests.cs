@@ -3,7 +3,7 @@ using Approvals.Cli.Tests.Support;
 namespace Approvals.Cli.Tests.Output;
 
 /// <summary>The tool at a terminal, which <c>script</c> provides.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class TerminalTests
 {
     /// <summary>The sequence that sets a colour or a style. .NET itself writes other sequences to a terminal.</summary>

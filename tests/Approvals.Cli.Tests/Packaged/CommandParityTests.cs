@@ -34,17 +34,16 @@ public sealed class CommandParityTests
     }
 
     [Fact]
-    [Trait("Tier", "System")]
-    [Trait("Gate", "CI")]
-    public async Task Packaged_CLI_passes_the_checks_of_every_command()
+    [Trait("Tier", "CI")]
+    public async Task CLI_passes_the_checks_of_every_command()
     {
         await using var peer = await StartPeerAsync();
 
-        await TranscriptAsync(TestedPrograms.PackagedCli, peer.Urls.Single()).ShouldNotThrowAsync();
+        await TranscriptAsync(TestedPrograms.Cli, peer.Urls.Single()).ShouldNotThrowAsync();
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Packaged_CLI_prints_and_stores_the_same_as_the_framework_dependent_build()
     {
         await using var peer = await StartPeerAsync();
@@ -60,7 +59,7 @@ public sealed class CommandParityTests
     }
 
     [Fact]
-    [Trait("Tier", "Soak")]
+    [Trait("Tier", "Release")]
     public async Task CLI_for_Alpine_passes_the_checks_of_every_command_under_a_musl_loader()
     {
         using var scratch = new ScratchFolder();

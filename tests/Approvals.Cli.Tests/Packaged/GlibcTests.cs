@@ -3,8 +3,7 @@ using Approvals.Testing;
 
 namespace Approvals.Cli.Tests.Packaged;
 
-[Trait("Tier", "System")]
-[Trait("Gate", "CI")]
+[Trait("Tier", "Release")]
 public sealed partial class GlibcTests
 {
     private static readonly Version OldestSupported = new(2, 27);

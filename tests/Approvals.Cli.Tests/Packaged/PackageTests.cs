@@ -2,7 +2,7 @@ using Approvals.Cli.Tests.Support;
 
 namespace Approvals.Cli.Tests.Packaged;
 
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class PackageTests
 {
     [Fact]

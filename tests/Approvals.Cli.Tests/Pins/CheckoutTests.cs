@@ -6,7 +6,7 @@ using Approvals.Client.Ci;
 namespace Approvals.Cli.Tests.Pins;
 
 /// <summary>Reads real Git repositories before and after a change.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class CheckoutTests : IDisposable
 {
     private const string Preamble = """

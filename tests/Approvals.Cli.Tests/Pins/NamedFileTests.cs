@@ -5,8 +5,7 @@ using static Approvals.Cli.Tests.Running.RunScripts;
 namespace Approvals.Cli.Tests.Pins;
 
 /// <summary>What a command names is pinned, even if Git ignores it.</summary>
-[Trait("Tier", "System")]
-[Trait("Gate", "CI")]
+[Trait("Tier", "CI")]
 public sealed class NamedFileTests(RealService service) : IClassFixture<RealService>, IDisposable
 {
     private const string Commit = "git -c user.name=a -c user.email=a@example.com commit -qm next";

@@ -7,7 +7,7 @@ using static Approvals.Cli.Tests.Running.RunScripts;
 namespace Approvals.Cli.Tests.Pins;
 
 /// <summary><c>approvals run</c> and workflows in a Git checkout, against a real server.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "CI")]
 public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealService>, IDisposable
 {
     private const string Commit = "git -c user.name=a -c user.email=a@example.com commit -q --allow-empty -m next";
@@ -33,7 +33,6 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
     public void Dispose() => scripts.Dispose();
 
     [Theory]
-    [Trait("Gate", "CI")]
     [InlineData("make deploy", "deploy.mk")]
     [InlineData("python3 manage.py migrate", "migrations/0002.py")]
     [InlineData("helm upgrade shop ./chart", "chart/templates/app.yaml")]
@@ -51,6 +50,7 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
     }
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData("", $"git checkout -qb wip; echo >> app.yaml; {Commit} -a", 14)]
     [InlineData("", $"chmod +x app.yaml; {Commit} -a", 14)]
     [InlineData("", $"git mv app.yaml other.yaml; {Commit}", 14)]
@@ -69,6 +69,7 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
     }
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData("$0 2>&1 | tee deploy.log >&2", "deploy.log")]
     [InlineData("$0 2>&1 | tee out.txt >&2", "out.txt")]
     [InlineData("$0 2>&1 | cat | tee -a first.txt out.txt >&2", "out.txt")]
@@ -82,6 +83,7 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Approvers_read_the_commit_and_the_uncommitted_files()
     {
         var (run, id) = await scripts.ApproveAfterAsync($"{Shop}echo >> migrations/0001.py; {Ask} -- helm upgrade -f app.yaml", "true");
@@ -95,6 +97,7 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
     }
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData("", "echo hello", @"only the command line\.")]
     [InlineData(Shop, "./deploy.sh", @"the checkout at commit \w{7}, plus deploy\.sh\. Approvers see \./deploy\.sh\. An edit .*")]
     public async Task Link_comes_first_and_one_line_says_what_is_pinned(string setup, string command, string pinned)
@@ -105,6 +108,7 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Refused_request_prints_only_its_error()
     {
         var run = await scripts.RunAsync($"{Shop}approvals run --approver ops -- ./deploy.sh");
@@ -113,6 +117,7 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task CI_run_shows_the_commit_that_is_checked_out_and_lets_other_steps_write_files()
     {
         (string, string)[] gitHub = [("GITHUB_ACTIONS", "true"), ("GITHUB_SHA", new string('4', 40)), ("GITHUB_REF", "refs/heads/main")];
@@ -128,6 +133,7 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
     }
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData("chown -R nobody .", "true", "Pinned: the tracked files at commit")]
     [InlineData("truncate -s 2G dump", "false", "untracked files in")]
     public async Task Checkout_of_another_user_in_CI_or_with_large_files_is_pinned_less(string setup, string ci, string message)
@@ -140,6 +146,7 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
     }
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData("chown -R nobody .", "git config --global --add safe.directory")]
     [InlineData("echo broken > .git/index", "because Git failed")]
     [InlineData("git init -q inner; echo broken > inner/.git/index", "because Git failed")]
@@ -154,6 +161,7 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
     }
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData($"{Ask} -- touch deployed")]
     [InlineData("approvals workflow run w.json")]
     public async Task Nothing_runs_if_Git_fails_after_the_request_or_in_the_next_run(string line)
@@ -171,6 +179,7 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Checkout_of_the_script_is_pinned_too()
     {
         const string Setup = $"mkdir shop here; (cd shop; {Shop}); cd here; git init -q";
@@ -181,6 +190,7 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Callers_own_checkout_value_is_kept_and_the_pin_applies()
     {
         const string Change = $"echo >> app.yaml; {Commit} -a";
@@ -189,6 +199,7 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Approval_can_be_used_after_the_change_is_undone()
     {
         var line = $"{Ask} --idempotency-key {Guid.NewGuid()} -- ./deploy.sh";
@@ -200,6 +211,7 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
     }
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData("git checkout -q app.yaml; echo", true)]
     [InlineData("echo q", false)]
     public async Task Terminal_waits_until_the_change_is_undone(string answer, bool runs)
@@ -217,7 +229,6 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
     }
 
     [Theory]
-    [Trait("Gate", "CI")]
     [InlineData("", $"echo fixed > migrations/0001.py; git add migrations; {Commit}", true)]
     [InlineData("", "echo fixed > migrations/untracked", false)]
     [InlineData("--pin migrations", "echo fixed > migrations/untracked", true)]
@@ -241,7 +252,6 @@ public sealed class RunCheckoutTests(RealService service) : IClassFixture<RealSe
     }
 
     [Fact]
-    [Trait("Gate", "CI")]
     public async Task Hook_shows_its_script_and_an_allowance_does_not_cover_a_changed_one()
     {
         scripts.Folder.Write("policy.json", """

@@ -6,7 +6,7 @@ using static Approvals.Cli.Tests.Running.RunScripts;
 namespace Approvals.Cli.Tests.Pins;
 
 /// <summary>What <c>approvals run</c> pins and shows without being asked.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class RunFileTests(RealService service) : IClassFixture<RealService>, IDisposable
 {
     private const string Secret = "hunter2-do-not-upload";

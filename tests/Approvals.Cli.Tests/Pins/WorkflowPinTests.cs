@@ -5,8 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Pins;
 
 /// <summary>When <c>approvals workflow run</c> checks its files, and what approvers learn about a change.</summary>
-[Trait("Tier", "System")]
-[Trait("Gate", "CI")]
+[Trait("Tier", "CI")]
 public sealed class WorkflowPinTests(RealService service) : IClassFixture<RealService>, IDisposable
 {
     private const string Commit = "git -c user.name=a -c user.email=a@example.com commit -qam next";

@@ -8,7 +8,7 @@ using Approvals.Client.Contracts;
 namespace Approvals.Cli.Tests.Running;
 
 /// <summary>Reads the source of real Git repositories.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class CheckoutSourceTests : IDisposable
 {
     /// <summary><c>raw</c> commits what <c>git commit</c> refuses. Its arguments are a time, more headers and a message.</summary>

@@ -4,8 +4,7 @@ using Approvals.Cli.Tests.Support;
 namespace Approvals.Cli.Tests.Running;
 
 /// <summary>The demo's deployment, which is also the README's picture, must look like a real one.</summary>
-[Trait("Tier", "System")]
-[Trait("Gate", "CI")]
+[Trait("Tier", "CI")]
 public sealed class DemoDeploymentTests(RealService service) : IClassFixture<RealService>
 {
     private const string Job = """

@@ -6,7 +6,7 @@ using Approvals.Client.Contracts;
 namespace Approvals.Cli.Tests.Running;
 
 /// <summary>Compares real Git histories with their tag <c>live</c>.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class GitComparisonsTests : IDisposable
 {
     private const string Hotfix = "git checkout -q -b fix; commit hotfix; git tag live; git checkout -q main; ";

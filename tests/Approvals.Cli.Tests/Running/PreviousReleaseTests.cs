@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Running;
 
 /// <summary>This CLI with the previous release's server, and that release's CLI with this server.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class PreviousReleaseTests
 {
     private const string Workflow = """

@@ -4,7 +4,7 @@ using Approvals.Cli.Tests.Support;
 namespace Approvals.Cli.Tests.Running;
 
 /// <summary>Resumes a journal that the CLI of 0.6.0 wrote. Its approval was granted, and then <c>deploy</c> failed.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class RecordedJournalTests(RealService service) : IClassFixture<RealService>, IDisposable
 {
     private const string RecordedApproval = "01a2e627-2e2e-71cc-8b13-a16bd7e8b408";

@@ -7,7 +7,7 @@ namespace Approvals.Cli.Tests.Running;
 /// Cuts a journal of the previous release's CLI after each record, and resumes it with this CLI.
 /// Run with UPDATE_GOLDEN=1 after an intended change.
 /// </summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class ReleasedJournalTests(RealService service) : IClassFixture<RealService>
 {
     private static readonly string Golden = Path.Combine(Built.Root, "tests/Approvals.Cli.Tests/Golden/released-journals.txt");

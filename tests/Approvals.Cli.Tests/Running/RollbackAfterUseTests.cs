@@ -4,7 +4,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Running;
 
 /// <summary>Nothing that this version's clients send on their own prevents the previous release from starting.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class RollbackAfterUseTests
 {
     private static readonly (string, string)[] Job =

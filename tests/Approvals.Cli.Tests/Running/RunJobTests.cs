@@ -6,7 +6,7 @@ using static Approvals.Cli.Tests.Running.RunScripts;
 namespace Approvals.Cli.Tests.Running;
 
 /// <summary><c>approvals run</c> and <c>approvals workflow run</c> as steps of a script or a CI job.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class RunJobTests(RealService service) : IClassFixture<RealService>, IDisposable
 {
     private static readonly (string, string)[] GitHub =

@@ -6,8 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Running;
 
 /// <summary>Several processes of <c>approvals run</c> in one concurrency group, against the real server.</summary>
-[Trait("Tier", "System")]
-[Trait("Gate", "CI")]
+[Trait("Tier", "CI")]
 public sealed class RunOrderTests(RealService service) : IClassFixture<RealService>, IAsyncLifetime, IDisposable
 {
     private static readonly string[] Approvers = ["group:ops"];

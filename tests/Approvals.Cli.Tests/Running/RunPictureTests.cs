@@ -5,7 +5,7 @@ using static Approvals.Cli.Tests.Running.RunScripts;
 namespace Approvals.Cli.Tests.Running;
 
 /// <summary><c>approvals run --attach</c> with a picture.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class RunPictureTests(RealService service) : IClassFixture<RealService>, IDisposable
 {
     private const string Attach =

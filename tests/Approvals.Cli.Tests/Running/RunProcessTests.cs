@@ -4,8 +4,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Running;
 
 /// <summary><c>approvals run</c> and <c>approvals workflow run</c> as processes, against the real server.</summary>
-[Trait("Tier", "System")]
-[Trait("Gate", "CI")]
+[Trait("Tier", "CI")]
 public sealed class RunProcessTests(RealService service) : IClassFixture<RealService>, IDisposable
 {
     private const string Ask = "env --default-signal approvals run --approver group:ops";

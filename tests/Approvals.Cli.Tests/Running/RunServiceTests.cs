@@ -6,8 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Running;
 
 /// <summary>Deployments from a Git checkout outside CI, against the real server. Both policies approve automatically.</summary>
-[Trait("Tier", "System")]
-[Trait("Gate", "CI")]
+[Trait("Tier", "CI")]
 public sealed class RunServiceTests(RealService service) : IClassFixture<RealService>, IAsyncLifetime, IDisposable
 {
     private readonly string shop = $"shop-{Guid.NewGuid():N}"[..13];

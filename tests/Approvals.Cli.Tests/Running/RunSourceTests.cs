@@ -5,8 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Running;
 
 /// <summary>Requests from a Git checkout say what they ship, against the real server.</summary>
-[Trait("Tier", "System")]
-[Trait("Gate", "CI")]
+[Trait("Tier", "CI")]
 public sealed partial class RunSourceTests(RealService service) : IClassFixture<RealService>, IDisposable
 {
     /// <summary>Creates the checkout <c>shop</c> with two commits, and enters it.</summary>

@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Running;
 
 /// <summary>Cancels a running command with the signals of CI runners. Each test decides when a cleanup ends.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class RunnerCancellationTests : IClassFixture<RealService>, IDisposable
 {
     /// <summary>Records each signal. After the first one, it cleans up until it gets SIGUSR1.</summary>

@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Running;
 
 /// <summary>Asks under each policy in <c>samples/policies</c> with the command that it is meant for.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class SamplePolicyTests(RealService service) : IClassFixture<RealService>, IDisposable
 {
     private const string Ask = "run --wait-for 0s";

@@ -7,8 +7,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Running;
 
 /// <summary>Runs the shell recipes of the documentation as they are printed, outside the checkout.</summary>
-[Trait("Tier", "System")]
-[Trait("Gate", "CI")]
+[Trait("Tier", "CI")]
 public sealed class ShellRecipeTests(RealService service) : IClassFixture<RealService>, IAsyncLifetime, IDisposable
 {
     private const string ShellPage = "samples/shell/README.md";

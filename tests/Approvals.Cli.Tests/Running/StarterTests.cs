@@ -7,7 +7,7 @@ using static Approvals.Cli.Tests.Running.RunScripts;
 namespace Approvals.Cli.Tests.Running;
 
 /// <summary>The users who started a CI run cannot approve it, or the log says that they match nobody.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class StarterTests(RealService service) : IClassFixture<RealService>, IDisposable
 {
     private const string AnnLee = "ann.lee@example.com";

@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Running;
 
 /// <summary>The command of each job in Get started passes <c>requireInitiator</c>, whatever started the run.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class StockJobTests(RealService service) : IClassFixture<RealService>, IDisposable
 {
     private const string GitHub = "GITHUB_ACTIONS=true";

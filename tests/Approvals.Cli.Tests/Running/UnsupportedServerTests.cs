@@ -6,7 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Running;
 
 /// <summary>The CLI and the library refuse a 0.6.0 server, even if that server approves.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class UnsupportedServerTests : IAsyncLifetime
 {
     private const string TooOld = "The server is older than version 0.7.0, which this client requires. "

@@ -3,7 +3,7 @@ using Approvals.Testing;
 
 namespace Approvals.Cli.Tests.Running;
 
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class WorkflowCancellationTests : IClassFixture<RealService>, IDisposable
 {
     private const string Command = "approvals workflow run w.json --journal run.jsonl";

@@ -10,7 +10,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Secrets;
 
 /// <summary>The secrets that a client captures reach the command, but neither the server nor anyone whom it notifies.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class RunSecretTests : IAsyncLifetime, IDisposable
 {
     private const string Leak = "n0tForApprovers";

@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Service;
 
 /// <summary>The tool in this process against the real server, for what a fake could get wrong in the same way as the tool.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ServerContractTests(RealService service) : IClassFixture<RealService>
 {
     private static readonly string Requester = Tokens.Create("ci", ["requester"], []);

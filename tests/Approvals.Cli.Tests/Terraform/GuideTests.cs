@@ -6,7 +6,7 @@ namespace Approvals.Cli.Tests.Terraform;
 /// <summary>
 /// Runs the steps of docs/integrate/terraform.md with the real programs, which cannot reach the network, and the real server.
 /// </summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class GuideTests(RealService service) : IClassFixture<RealService>, IDisposable
 {
     private readonly ScratchFolder folder = new();

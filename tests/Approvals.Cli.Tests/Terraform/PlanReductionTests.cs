@@ -80,7 +80,7 @@ public sealed class PlanReductionTests : IDisposable
 
     /// <summary>Each case fits only after the step that it tests, and must not lose what a later step omits.</summary>
     [Theory]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [InlineData(
         "'actions':['create'],'after':{'tags':{'a':'HALF'},'tags_all':{'a':'HALF'},'labels':{},'effective_labels':{'a':'b'}},'after_unknown':{'arn':true}",
         "'actions':['create'],'after':{'tags':{'a':'HALF'},'labels':{},'effective_labels':{'a':'b'}},'after_unknown':{'arn':true},'omitted_attributes':1")]

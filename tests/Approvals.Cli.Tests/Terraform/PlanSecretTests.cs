@@ -110,7 +110,6 @@ public sealed class PlanSecretTests
         """)).FirstChange()["after"].ShouldBeJson("{'password':'(sensitive)','name':'app1-db','url':'db://u:(sensitive)@h'}");
 
     [Fact]
-    [Trait("Kind", "Property")]
     public async Task Random_changes_never_leak_a_marked_value_and_never_become_equal()
     {
         var seed = Testing.Rounds.Seed();

@@ -4,7 +4,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Terraform;
 
 /// <summary>Plans the configuration in <c>RealPlan</c> with the real programs, which cannot reach the network.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class RealPlanTests
 {
     [Theory]

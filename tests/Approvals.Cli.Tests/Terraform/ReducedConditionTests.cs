@@ -22,7 +22,6 @@ public sealed class ReducedConditionTests(ITestOutputHelper output)
     private static readonly string[][] Actions = [["create"], ["update"], ["delete"], ["delete", "create"]];
 
     [Fact]
-    [Trait("Kind", "Property")]
     public void Reduction_never_changes_a_known_result()
     {
         var folder = Environment.GetEnvironmentVariable("APPROVALS_PLANS");

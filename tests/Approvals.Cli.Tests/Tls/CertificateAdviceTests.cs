@@ -5,7 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Cli.Tests.Tls;
 
 /// <summary>An invalid certificate gets the advice for its own errors, and no other.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class CertificateAdviceTests : IDisposable
 {
     private const string Expired = "The certificate expired on ";

@@ -5,8 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Cli.Tests.Tls;
 
 /// <summary>The packaged CLI accepts only valid certificates, and follows the trust settings of the system.</summary>
-[Trait("Tier", "System")]
-[Trait("Gate", "CI")]
+[Trait("Tier", "CI")]
 public sealed class CertificateTrustTests : IDisposable
 {
     /// <summary>Makes one request, and does not retry it.</summary>
@@ -172,7 +171,7 @@ public sealed class CertificateTrustTests : IDisposable
         unset {http,https,all,no}_proxy {HTTP,HTTPS,ALL,NO}_PROXY XDG_CONFIG_HOME
         mkdir home
         export HOME=$PWD/home SSL_CERT_FILE=absent SSL_CERT_DIR=certs APPROVALS_URL={{server.Url}} APPROVALS_TOKEN=secret
-        approvals() { '{{TestedPrograms.PackagedCli}}' "$@"; }
+        approvals() { '{{TestedPrograms.Cli}}' "$@"; }
         {{script}}
         """);
 }

@@ -10,7 +10,7 @@ using Microsoft.Extensions.Logging;
 namespace Approvals.Cli.Tests.Tls;
 
 /// <summary>Every kind of connection, against a server whose certificate the machine does not trust.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class PrivateAuthorityTests : IAsyncLifetime
 {
     private const string Remedy = "To trust a private certificate authority, set SSL_CERT_FILE";

@@ -7,10 +7,11 @@ namespace Approvals.Client.Tests.Gating;
 
 /// <summary>Runs the manual's worker, which is Worker.cs, as a separate process.</summary>
 [Collection(WithService.Name)]
-[Trait("Tier", "System")]
+[Trait("Tier", "CI")]
 public sealed class WorkerTests(ServiceProcess service, ITestOutputHelper output)
 {
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Worker_in_the_manual_runs_a_workflow()
     {
         var root = ServiceProcess.Metadata("Root");
@@ -23,6 +24,7 @@ public sealed class WorkerTests(ServiceProcess service, ITestOutputHelper output
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Rollback_deploys_again_and_a_finished_run_says_that_nothing_ran()
     {
         var run = new WorkerRun(service);
@@ -45,7 +47,7 @@ public sealed class WorkerTests(ServiceProcess service, ITestOutputHelper output
     }
 
     [Fact]
-    [Trait("Kind", "Property")]
+    [Trait("Tier", "Release")]
     public async Task Worker_killed_at_random_moments_asks_again_only_for_an_interrupted_command_and_repeats_no_recorded_job()
     {
         var kills = Rounds.Of(5);
@@ -72,7 +74,6 @@ public sealed class WorkerTests(ServiceProcess service, ITestOutputHelper output
     }
 
     [Theory]
-    [Trait("Gate", "CI")]
     [InlineData(false, "TERM")]
     [InlineData(false, "KILL")]
     [InlineData(true, "TERM")]
@@ -81,6 +82,7 @@ public sealed class WorkerTests(ServiceProcess service, ITestOutputHelper output
         Run_that_is_killed_at_a_step_repeats_only_that_step(usesCli, signal, "deploy");
 
     [Theory]
+    [Trait("Tier", "Release")]
     [MemberData(nameof(Kills))]
     public async Task Run_that_is_killed_at_a_step_repeats_only_that_step(bool usesCli, string signal, string step)
     {

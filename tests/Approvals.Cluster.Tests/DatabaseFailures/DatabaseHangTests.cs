@@ -5,6 +5,7 @@ namespace Approvals.Cluster.Tests.DatabaseFailures;
 
 /// <summary>The driver blocks a thread for each call that times out. That must not stop a node's heartbeats.</summary>
 [Collection("Under load")]
+[Trait("Tier", "Release")]
 public sealed class DatabaseHangTests
 {
     /// <summary>More than the largest connection pool holds.</summary>

@@ -9,7 +9,6 @@ namespace Approvals.Cluster.Tests.DatabaseFailures;
 
 /// <summary>Faults of PostgreSQL under two nodes. No acknowledged write is lost, and the service recovers soon after the end of each fault.</summary>
 [Collection("Two nodes")]
-[Trait("Gate", "CI")]
 public sealed class DatabaseTroubleTests(TwoNodes shared, ITestOutputHelper output) : IAsyncLifetime
 {
     private readonly TestCluster cluster = shared.Cluster;

@@ -7,6 +7,7 @@ using Xunit.Abstractions;
 namespace Approvals.Cluster.Tests.DatabaseFailures;
 
 /// <summary>Permissions after a failover that lost commits which both nodes had already cached. No node restarts.</summary>
+[Trait("Tier", "Release")]
 public sealed class LostCommitTests(FailoverTests.Pair pair, ITestOutputHelper output) : IClassFixture<FailoverTests.Pair>, IAsyncLifetime
 {
     private const string Inbox = "/api/approvals/pending";
@@ -22,9 +23,7 @@ public sealed class LostCommitTests(FailoverTests.Pair pair, ITestOutputHelper o
     public async Task Lost_grants_end_and_new_revocations_hold_on_every_node() => (await FailOverAsync("outcome")).Count.ShouldBe(8);
 
     [Fact]
-    [Trait("Tier", "Soak")]
-    [Trait("Kind", "Latency")]
-    public async Task Revocations_hold_on_every_node_after_repeated_failovers()
+    public async Task Revocations_hold_on_every_node_after_repeated_failovers_with_measured_latency()
     {
         var took = new List<TimeSpan>();
         for (var round = 0; round < 3; round++)

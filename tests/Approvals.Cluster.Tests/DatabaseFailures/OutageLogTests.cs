@@ -4,7 +4,6 @@ using Approvals.Testing;
 
 namespace Approvals.Cluster.Tests.DatabaseFailures;
 
-[Trait("Gate", "CI")]
 public sealed class OutageLogTests
 {
     private const string Back = "The database is available again";

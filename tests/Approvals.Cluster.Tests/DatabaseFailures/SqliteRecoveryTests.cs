@@ -11,6 +11,7 @@ using Microsoft.Data.Sqlite;
 namespace Approvals.Cluster.Tests.DatabaseFailures;
 
 /// <summary>Runs the real server and its commands against full, read-only and damaged storage.</summary>
+[Trait("Tier", "Release")]
 public sealed partial class SqliteRecoveryTests : IAsyncLifetime
 {
     private readonly NodesOnDatabase site = NodesOnDatabase.Sqlite();

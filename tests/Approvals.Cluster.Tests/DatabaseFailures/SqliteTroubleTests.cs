@@ -9,7 +9,6 @@ namespace Approvals.Cluster.Tests.DatabaseFailures;
 
 /// <summary>Faults of one node and of its SQLite file. No acknowledged write is lost, and nothing is stored twice.</summary>
 /// <remarks>All tests use the same node, one after the other.</remarks>
-[Trait("Gate", "CI")]
 public sealed class SqliteTroubleTests(SqliteTroubleTests.SharedNode shared, ITestOutputHelper output) : IClassFixture<SqliteTroubleTests.SharedNode>, IAsyncLifetime
 {
     public Task InitializeAsync() => shared.Node.EnsureStartedAsync();

@@ -4,7 +4,6 @@ using Approvals.Testing;
 namespace Approvals.Cluster.Tests.DatabaseFailures;
 
 /// <summary>Checks the system calls of commits, because kill -9 does not delete the page cache and so cannot prove that data was synced.</summary>
-[Trait("Gate", "CI")]
 public sealed class SyncTests
 {
     private const int Creates = 20;

@@ -11,7 +11,7 @@ namespace Approvals.Cluster.Tests.Fuzzing;
 /// <summary>
 /// Sends mutated requests to a real host over real sockets. No response is 5xx, the host keeps running, and the stored data stays consistent.
 /// </summary>
-[Trait("Kind", "Property")]
+[Trait("Tier", "Release")]
 public sealed class FuzzTests(ITestOutputHelper output)
 {
     private const int Workers = 64;

@@ -6,6 +6,7 @@ using Approvals.Cluster.Tests.Support;
 namespace Approvals.Cluster.Tests.Fuzzing;
 
 /// <summary>Clients that close their connection in the middle of a body, while the host reads it.</summary>
+[Trait("Tier", "Release")]
 public sealed class HangUpTests
 {
     private static readonly Person Root = Person.Of("root@example.com", "requester", "approver", "auditor", "operator");

@@ -5,7 +5,6 @@ using Approvals.Cluster.Tests.Support;
 namespace Approvals.Cluster.Tests.History;
 
 /// <summary>Tests the checker itself. It must find every planted fault, because otherwise a run without breaches proves nothing.</summary>
-[Trait("Gate", "CI")]
 public sealed class CheckerTests
 {
     private static readonly Dictionary<string, (Func<RecordedExample> Create, string Found)> FaultyHistories = new(StringComparer.Ordinal)

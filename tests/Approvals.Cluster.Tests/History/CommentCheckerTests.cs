@@ -3,7 +3,6 @@ using Approvals.Cluster.Tests.Support;
 namespace Approvals.Cluster.Tests.History;
 
 /// <summary>Tests how the checker judges a timeout after a comment.</summary>
-[Trait("Gate", "CI")]
 public sealed class CommentCheckerTests
 {
     [Theory]

@@ -14,7 +14,7 @@ internal sealed record DeadlineBounds(TimeSpan Late, TimeSpan LateWhileSettled, 
     /// <summary>For tests that assert outcomes and not durations. These bounds only keep a broken test from hanging.</summary>
     public static DeadlineBounds Generous { get; } = new(TimeSpan.FromMinutes(1), TimeSpan.FromMinutes(1), TimeSpan.FromMinutes(1), TimeSpan.FromMinutes(1));
 
-    /// <summary>A long storm enforces the promised bounds. The short storm of the soak tier must also pass on a busy machine.</summary>
+    /// <summary>A long storm enforces the promised bounds. A short storm must also pass on a busy machine.</summary>
     public static DeadlineBounds OfStorm =>
         string.IsNullOrEmpty(Environment.GetEnvironmentVariable("APPROVALS_STORM_MINUTES")) ? Generous : Promised;
 

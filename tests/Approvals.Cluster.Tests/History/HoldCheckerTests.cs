@@ -4,7 +4,6 @@ using static Approvals.Cluster.Tests.Support.RecordedExample;
 namespace Approvals.Cluster.Tests.History;
 
 /// <summary>Like <see cref="CheckerTests"/>, for freezes, lifts, exemptions, start times and starts.</summary>
-[Trait("Gate", "CI")]
 public sealed class HoldCheckerTests
 {
     private const string DuringFreeze = "approved during the freeze";

@@ -6,7 +6,6 @@ using Approvals.Testing;
 namespace Approvals.Cluster.Tests.History;
 
 /// <summary>Tests how the checker judges the lateness of deadlines. The example's deadline is at second 121.</summary>
-[Trait("Gate", "CI")]
 public sealed class LatenessTests
 {
     private const int Host = 1;

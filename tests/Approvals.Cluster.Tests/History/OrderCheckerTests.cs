@@ -4,7 +4,6 @@ using Approvals.Cluster.Tests.History.Checks;
 namespace Approvals.Cluster.Tests.History;
 
 /// <summary>Shows that the order check can fail. Each step is a word and the number of a request. A lower number is older.</summary>
-[Trait("Gate", "CI")]
 public sealed class OrderCheckerTests
 {
     private static readonly Guid[] Requests = [Guid.NewGuid(), Guid.NewGuid()];

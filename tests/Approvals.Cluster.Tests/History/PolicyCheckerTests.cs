@@ -4,7 +4,6 @@ using static Approvals.Cluster.Tests.Support.RecordedExample;
 namespace Approvals.Cluster.Tests.History;
 
 /// <summary>Like <see cref="CheckerTests"/>, for named policies, routing, allowances, tokens, revocations and results.</summary>
-[Trait("Gate", "CI")]
 public sealed class PolicyCheckerTests
 {
     private const string Dora = "user:dora";

@@ -10,8 +10,7 @@ namespace Approvals.Cluster.Tests.Latency;
 
 /// <summary>People vote on a node while somebody attacks it.</summary>
 [Collection("Under load")]
-[Trait("Tier", "Soak")]
-[Trait("Kind", "Latency")]
+[Trait("Tier", "Release")]
 public sealed class FloodTests(FloodTests.AttackedNode node, ITestOutputHelper output) : IClassFixture<FloodTests.AttackedNode>
 {
     private const int Rounds = 7;

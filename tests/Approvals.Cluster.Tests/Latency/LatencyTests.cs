@@ -19,8 +19,7 @@ namespace Approvals.Cluster.Tests.Latency;
 /// <c>bench/latency.py</c>.
 /// </summary>
 [Collection("Under load")]
-[Trait("Tier", "Soak")]
-[Trait("Kind", "Latency")]
+[Trait("Tier", "Release")]
 public sealed class LatencyTests(MeasuredCluster shared, ITestOutputHelper output) : IClassFixture<MeasuredCluster>, IAsyncLifetime
 {
     private const int Samples = 100;

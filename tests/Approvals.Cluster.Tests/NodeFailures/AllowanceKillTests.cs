@@ -13,6 +13,7 @@ namespace Approvals.Cluster.Tests.NodeFailures;
 
 /// <summary>Ten requests that were allowed come at once to two nodes, and one of these dies meanwhile (kill -9).</summary>
 [Collection("Mortal nodes")]
+[Trait("Tier", "Release")]
 public sealed class AllowanceKillTests(MortalNodes nodes)
 {
     private const int Uses = 10;

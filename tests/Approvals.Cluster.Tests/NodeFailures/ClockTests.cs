@@ -19,7 +19,6 @@ public sealed class ClockTests : IDisposable
     [Theory]
     [InlineData("+300")]
     [InlineData("-300")]
-    [Trait("Gate", "CI")]
     public async Task Timeout_fires_by_the_database_clock_on_a_host_whose_clock_is_five_minutes_wrong(string offsetSeconds)
     {
         await File.WriteAllTextAsync(clock, offsetSeconds);
@@ -36,6 +35,7 @@ public sealed class ClockTests : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Timeout_fires_by_the_database_clock_when_the_clock_of_the_host_is_changed()
     {
         await File.WriteAllTextAsync(clock, "0");

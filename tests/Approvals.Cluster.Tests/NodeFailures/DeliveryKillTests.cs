@@ -10,11 +10,11 @@ public sealed class DeliveryKillTests(ITestOutputHelper output)
     private static readonly Person Requester = Person.Of("ci@company.com", "requester");
 
     [Fact]
-    [Trait("Gate", "CI")]
     public Task Delivery_arrives_at_least_once_after_a_kill_and_repetitions_have_the_same_id() => KillAsync("postgres");
 
     /// <summary>The steps are the same on both databases, and SQLite adds no other process that could lose a commit.</summary>
     [Fact]
+    [Trait("Tier", "Release")]
     public Task Delivery_arrives_at_least_once_after_a_kill_with_SQLite() => KillAsync("sqlite");
 
     private async Task KillAsync(string provider)

@@ -10,7 +10,6 @@ namespace Approvals.Cluster.Tests.NodeFailures;
 
 /// <summary>The primary PostgreSQL server dies and its standby is promoted. The nodes know both addresses and continue with the standby.</summary>
 /// <remarks>All tests use the same nodes, one after the other. The server that has died in one test is the standby in the next.</remarks>
-[Trait("Gate", "CI")]
 public sealed class FailoverTests(FailoverTests.Pair pair, ITestOutputHelper output) : IClassFixture<FailoverTests.Pair>, IAsyncLifetime
 {
     public Task InitializeAsync() => pair.MendAsync();

@@ -5,6 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Cluster.Tests.NodeFailures;
 
 [Collection("Under load")]
+[Trait("Tier", "Release")]
 public sealed class PartitionTests
 {
     [Fact]

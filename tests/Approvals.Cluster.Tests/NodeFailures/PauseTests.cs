@@ -4,7 +4,6 @@ namespace Approvals.Cluster.Tests.NodeFailures;
 
 /// <summary>A node that was paused or killed while the other node continued.</summary>
 [Collection("Two nodes")]
-[Trait("Gate", "CI")]
 public sealed class PauseTests(TwoNodes shared) : IAsyncLifetime
 {
     private static readonly Person Ci = Person.Of("ci@example.com", "requester");

@@ -5,6 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Cluster.Tests.NodeFailures;
 
 /// <summary>The node dies (kill -9) between the approval of changes and their automatic application.</summary>
+[Trait("Tier", "Release")]
 public sealed class ProposalKillTests
 {
     private const int ChangesPerRound = 20;

@@ -12,7 +12,6 @@ namespace Approvals.Cluster.Tests.NodeFailures;
 
 /// <summary>Many callers redeem one approval on two nodes, and one of these dies meanwhile (kill -9).</summary>
 [Collection("Mortal nodes")]
-[Trait("Gate", "CI")]
 public sealed class RedeemKillTests(MortalNodes nodes)
 {
     private static readonly Person Ann = Person.Of("ann@company.com", "approver");

@@ -5,6 +5,7 @@ using Xunit.Abstractions;
 namespace Approvals.Cluster.Tests.NodeFailures;
 
 /// <summary>A custom template overflows the stack for one workflow, which kills the process that renders it.</summary>
+[Trait("Tier", "Release")]
 public sealed class RendererCrashTests(ITestOutputHelper output)
 {
     /// <summary>Handlebars limits the depth of partials, but not that of a partial block that calls itself.</summary>

@@ -5,7 +5,6 @@ namespace Approvals.Cluster.Tests.NodeFailures;
 
 /// <summary>Each approval has an actor on two nodes. The actor on one node is stale, because it has not received the changes of the other node.</summary>
 [Collection("Two regions")]
-[Trait("Gate", "CI")]
 public sealed class StaleActorTests(TwoRegions shared)
 {
     private static readonly Person Requester = Person.Of("ci@example.com", "requester", "operator");

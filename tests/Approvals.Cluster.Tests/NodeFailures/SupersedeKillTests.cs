@@ -6,6 +6,7 @@ using Xunit.Abstractions;
 namespace Approvals.Cluster.Tests.NodeFailures;
 
 /// <summary>Kills nodes (kill -9) while newer requests replace older ones.</summary>
+[Trait("Tier", "Release")]
 public sealed class SupersedeKillTests(ITestOutputHelper output)
 {
     /// <summary>So many, because each has one request under way when a node dies.</summary>

@@ -8,6 +8,7 @@ using Xunit.Abstractions;
 namespace Approvals.Cluster.Tests.Nodes;
 
 /// <summary>Erases a person while others use the service, and kills the node (kill -9) in the middle.</summary>
+[Trait("Tier", "Release")]
 public sealed class PersonErasureTests(ITestOutputHelper output)
 {
     private const int Count = 60;

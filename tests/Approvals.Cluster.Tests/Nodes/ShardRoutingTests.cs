@@ -5,6 +5,7 @@ namespace Approvals.Cluster.Tests.Nodes;
 
 /// <summary>The shipped HAProxy and nginx rules that send calls about an approval to the node that hosts it.</summary>
 [Collection("Under load")]
+[Trait("Tier", "Release")]
 public sealed class ShardRoutingTests
 {
     private static readonly Person Requester = Person.Of("ci@example.com", "requester"), Ann = Person.Of("ann@example.com", "approver");

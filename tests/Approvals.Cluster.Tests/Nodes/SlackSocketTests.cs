@@ -5,6 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Cluster.Tests.Nodes;
 
 /// <summary>Two nodes receive clicks through Socket Mode. Each click counts once, whatever happens to a connection or a node.</summary>
+[Trait("Tier", "Release")]
 public sealed class SlackSocketTests
 {
     private static readonly Person Ci = Person.Of("ci@example.com", "requester", "auditor");

@@ -3,6 +3,7 @@ using Approvals.Cluster.Tests.Support;
 namespace Approvals.Cluster.Tests.Nodes;
 
 /// <summary>Two-person administration on real nodes.</summary>
+[Trait("Tier", "Release")]
 public sealed class TwoPersonTests
 {
     private static readonly (string, string)[] Settings =
@@ -12,7 +13,6 @@ public sealed class TwoPersonTests
     private static readonly Person Sam = Person.Of("sam", "approver");
 
     [Fact]
-    [Trait("Tier", "System")]
     public async Task Each_approval_is_used_once_when_two_nodes_race_and_survives_a_kill()
     {
         const int Rounds = 200;

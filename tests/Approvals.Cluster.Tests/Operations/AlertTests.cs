@@ -10,6 +10,7 @@ namespace Approvals.Cluster.Tests.Operations;
 /// for a moment, and here it reads them more often than in operation.
 /// </summary>
 [Collection("Under load")]
+[Trait("Tier", "Release")]
 public sealed class AlertTests(ITestOutputHelper output) : IAsyncLifetime
 {
     private static readonly Person Ci = Person.Of("ci@example.com", "requester");

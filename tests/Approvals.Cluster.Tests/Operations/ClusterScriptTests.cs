@@ -9,6 +9,7 @@ namespace Approvals.Cluster.Tests.Operations;
 
 /// <summary>Runs <c>./cluster</c> with its own PostgreSQL and HAProxy.</summary>
 [Collection("Under load")]
+[Trait("Tier", "Release")]
 public sealed class ClusterScriptTests(ITestOutputHelper output) : IDisposable
 {
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-cluster-").FullName;

@@ -4,6 +4,7 @@ using Npgsql;
 
 namespace Approvals.Cluster.Tests.Operations;
 
+[Trait("Tier", "Release")]
 public sealed class ExitCodeTests
 {
     [Fact]

@@ -24,13 +24,14 @@ public sealed class ReadOnlyRootTests
     private static readonly Person Ann = Person.Of("ann", "requester", "auditor");
 
     [Fact]
-    [Trait("Gate", "CI")]
     public Task Mail_and_a_large_export_work_after_500_requests_on_SQLite() => SendMailAndExportAsync("sqlite");
 
     [Fact]
+    [Trait("Tier", "Release")]
     public Task Mail_and_a_large_export_work_after_500_requests_on_PostgreSQL() => SendMailAndExportAsync("postgres");
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Server_and_doctor_report_that_no_folder_is_writable()
     {
         await using var site = await NodesOnDatabase.PostgresAsync();
@@ -44,6 +45,7 @@ public sealed class ReadOnlyRootTests
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Maintenance_commands_work()
     {
         await using var site = NodesOnDatabase.Sqlite();

@@ -24,6 +24,7 @@ public sealed class ServerProgramTests : IDisposable
     }
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData("--help", 0)]
     [InlineData("--version", 0)]
     [InlineData("serve", 2)]
@@ -34,6 +35,7 @@ public sealed class ServerProgramTests : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Real_environment_overrides_the_environment_file_which_overrides_the_config_file()
     {
         var url = $"http://127.0.0.1:{Ports.Free()}";
@@ -47,7 +49,6 @@ public sealed class ServerProgramTests : IDisposable
     }
 
     [Theory]
-    [Trait("Gate", "CI")]
     [InlineData("text")]
     [InlineData("json")]
     public async Task Last_output_of_a_new_server_is_a_working_setup_link(string format)
@@ -69,6 +70,7 @@ public sealed class ServerProgramTests : IDisposable
     }
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData("Starting version")]
     [InlineData("No API key exists yet")]
     public async Task Signal_during_startup_ends_the_process_without_a_stack_trace(string line)
@@ -81,6 +83,7 @@ public sealed class ServerProgramTests : IDisposable
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Demo_has_sample_data_and_leaves_neither_files_nor_changes_in_the_configured_database()
     {
         var server = Start(["--demo", "--urls", $"http://127.0.0.1:{Ports.Free()}"], ("TMPDIR", directory.FullName), ("Database__ConnectionString", "production.db"));

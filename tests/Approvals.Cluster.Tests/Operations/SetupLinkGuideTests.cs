@@ -6,7 +6,6 @@ using Approvals.Testing;
 namespace Approvals.Cluster.Tests.Operations;
 
 /// <summary>The deployment guides filter the server's log for the setup link. These tests run each filter on a real log.</summary>
-[Trait("Gate", "CI")]
 public sealed partial class SetupLinkGuideTests : IDisposable
 {
     private static readonly string[] Guides =

@@ -17,21 +17,22 @@ public sealed class RegionsTests(TwoRegions shared, ITestOutputHelper output)
     private const int Approvals = 100;
 
     [Fact]
-    [Trait("Kind", "Property")]
-    [Trait("Gate", "CI")]
     public async Task Cluster_split_into_two_independent_regions_causes_no_lost_doubled_or_contradictory_result() =>
         (await RunAsync(Rounds.Of(2_000), Weakness.None)).ShouldBeEmpty();
 
     // The numbers of operations with a weakened part are such that each planted fault shows dozens of times.
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Checker_finds_overwritten_votes_if_the_journal_has_no_version_check() =>
         (await RunAsync(500, Weakness.NoVersionCheck)).ShouldContain(breach => breach.Contains("the votes of the state are not those of the journal", StringComparison.Ordinal));
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Checker_finds_stale_answers_if_the_journal_does_not_confirm_them() =>
         (await RunAsync(2_000, Weakness.NoConfirmation)).ShouldContain(breach => breach.Contains("had been shown", StringComparison.Ordinal));
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Checker_finds_repeated_effects_if_commands_have_no_ids() =>
         (await RunAsync(1_000, Weakness.NoCommandIds)).ShouldContain(breach => breach.Contains("that was asked for 1 times", StringComparison.Ordinal));
 

@@ -15,6 +15,7 @@ public sealed class RestoreProcedureTests
     private static readonly Person Ci = Person.Of("ci", "requester");
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData("sqlite", true)]
     [InlineData("sqlite", false)]
     [InlineData("postgres", true)]
@@ -36,6 +37,7 @@ public sealed class RestoreProcedureTests
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Nightly_backup_copies_the_configured_database()
     {
         await using var site = await Installation.CreateAsync("sqlite");
@@ -60,6 +62,7 @@ public sealed class RestoreProcedureTests
     }
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData("sqlite", 0)]
     [InlineData("postgres", 1)]
     public async Task Drill_contacts_nobody_and_leaves_the_running_server_alone(string provider, int block)
@@ -84,6 +87,7 @@ public sealed class RestoreProcedureTests
     }
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Dump_without_a_carry_over_is_an_incomplete_restore_unless_the_nodes_were_stopped(bool wasRunning)
@@ -107,6 +111,7 @@ public sealed class RestoreProcedureTests
     }
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData("missing", "cannot be opened")]
     [InlineData("copy", "not in use after the backup")]
     [InlineData("older", "lacks changes that the backup has")]
@@ -132,6 +137,7 @@ public sealed class RestoreProcedureTests
     }
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Point_in_time_recovery(bool hasPrevious)
@@ -151,14 +157,15 @@ public sealed class RestoreProcedureTests
     }
 
     [Fact]
-    [Trait("Gate", "CI")]
     public Task Point_in_time_recovery_with_a_node_left_up() => RecoverWithNodeUpAsync(timeoutMs: null);
 
     /// <summary>The deadline is over a minute after the recovery, so only the recorded restore can prevent the approval.</summary>
     [Fact]
+    [Trait("Tier", "Release")]
     public Task Deadline_after_a_recovery_with_a_node_left_up_rejects() => RecoverWithNodeUpAsync(timeoutMs: 100_000);
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData("sqlite")]
     [InlineData("postgres")]
     public async Task Restore_a_snapshot(string provider)
@@ -183,6 +190,7 @@ public sealed class RestoreProcedureTests
     }
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData("sqlite", true)]
     [InlineData("sqlite", false)]
     [InlineData("postgres", true)]
@@ -204,6 +212,7 @@ public sealed class RestoreProcedureTests
     }
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData("sqlite")]
     [InlineData("postgres")]
     public async Task Previous_release_keeps_approvals_expired_after_an_incomplete_restore(string provider)

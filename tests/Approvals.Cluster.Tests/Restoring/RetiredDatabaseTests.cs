@@ -4,6 +4,7 @@ using Approvals.Testing;
 namespace Approvals.Cluster.Tests.Restoring;
 
 /// <summary>Real nodes of this and of earlier releases meet a database that was copied or replaced.</summary>
+[Trait("Tier", "Release")]
 public sealed class RetiredDatabaseTests
 {
     private const string BothCommands = "db reactivate --successor unused.*db reactivate --successor used";

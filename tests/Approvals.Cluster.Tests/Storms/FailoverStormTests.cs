@@ -8,7 +8,7 @@ namespace Approvals.Cluster.Tests.Storms;
 
 /// <summary>Fails over many times under load, with killed nodes in between. Only a failover that loses commits records a restore.</summary>
 [Collection("Under load")]
-[Trait("Tier", "Soak")]
+[Trait("Tier", "Release")]
 public sealed class FailoverStormTests(FailoverTests.Pair pair, ITestOutputHelper output) : IClassFixture<FailoverTests.Pair>
 {
     private const int Failovers = 8;

@@ -13,7 +13,7 @@ namespace Approvals.Cluster.Tests.Storms;
 
 /// <summary>
 /// Causes faults of nodes, network and database in a cluster of three nodes under load, and then checks that nothing was lost.
-/// CI causes one fault of each kind, and the soak tier causes all faults. <c>scripts/storm.sh --minutes N</c> repeats them.
+/// CI causes one fault of each kind, and the release tier causes all faults. <c>scripts/storm.sh --minutes N</c> repeats them.
 /// </summary>
 [Collection("Under load")]
 public sealed class StormTests(ITestOutputHelper output) : IDisposable
@@ -34,7 +34,6 @@ public sealed class StormTests(ITestOutputHelper output) : IDisposable
     public void Dispose() => File.Delete(keyFile);
 
     [Fact]
-    [Trait("Gate", "CI")]
     public Task One_minute_of_faults_causes_no_wrong_result() => CheckAsync(async (cluster, recorder, tally, seed) =>
     {
         await Storm.RunOneMinuteAsync(cluster, recorder, tally, seed);
@@ -42,7 +41,7 @@ public sealed class StormTests(ITestOutputHelper output) : IDisposable
     });
 
     [Fact]
-    [Trait("Tier", "Soak")]
+    [Trait("Tier", "Release")]
     public Task Faults_cause_no_lost_doubled_early_missing_or_stale_result() => CheckAsync(Storm.RunAsync);
 
     /// <summary>A slow machine completes fewer operations in a minute, but its run must include the rare ones too.</summary>

@@ -13,7 +13,7 @@ namespace Approvals.Cluster.Tests.Storms;
 /// requests and change policies without approval.
 /// </summary>
 [Collection("Under load")]
-[Trait("Tier", "Soak")]
+[Trait("Tier", "Release")]
 public sealed class TwoPersonFaultTests(ITestOutputHelper output)
 {
     private const int Clients = 4;

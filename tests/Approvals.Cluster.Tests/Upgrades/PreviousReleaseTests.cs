@@ -6,7 +6,7 @@ namespace Approvals.Cluster.Tests.Upgrades;
 
 /// <summary>The previous release works on a database that this version has upgraded completely.</summary>
 [Collection("Under load")]
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class PreviousReleaseTests
 {
     private static readonly Person Ci = Person.Of("ci", "requester");

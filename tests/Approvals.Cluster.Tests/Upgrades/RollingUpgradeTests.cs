@@ -9,7 +9,7 @@ namespace Approvals.Cluster.Tests.Upgrades;
 
 /// <summary>Replaces three nodes of the previous release with this build, back, and forward again, under the load of the storm.</summary>
 [Collection("Under load")]
-[Trait("Tier", "Soak")]
+[Trait("Tier", "Release")]
 public sealed class RollingUpgradeTests(ITestOutputHelper output) : IDisposable
 {
     private const int WritesPerStep = 1000;

@@ -7,7 +7,7 @@ namespace Approvals.Cluster.Tests.Upgrades;
 
 /// <summary>Upgrades the previous release and rolls it back, while a run on each of three nodes competes for every approval.</summary>
 [Collection("Under load")]
-[Trait("Tier", "Soak")]
+[Trait("Tier", "Release")]
 public sealed class StartUpgradeTests(ITestOutputHelper output)
 {
     private const int ApprovalsPerStep = 100;

@@ -6,7 +6,7 @@ namespace Approvals.Cluster.Tests.Upgrades;
 
 /// <summary>The released servers write the state, and this build derives it again without a manual step.</summary>
 [Collection("Under load")]
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class StateUpgradeTests
 {
     private const string Clean = "1 approvals, 0 different, 0 erased and skipped\n";

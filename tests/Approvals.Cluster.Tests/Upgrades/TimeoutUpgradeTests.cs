@@ -7,7 +7,7 @@ namespace Approvals.Cluster.Tests.Upgrades;
 
 /// <summary>Replaces two nodes of the previous release, one at a time, while requests approve on timeout.</summary>
 [Collection("Under load")]
-[Trait("Tier", "Soak")]
+[Trait("Tier", "Release")]
 public sealed class TimeoutUpgradeTests(ITestOutputHelper output)
 {
     private const string Approved = "approved in stage 0";

@@ -6,7 +6,7 @@ namespace Approvals.Cluster.Tests.Upgrades;
 
 /// <summary>A release before the previous one never shares a database with this build. It upgrades with a stop.</summary>
 [Collection("Under load")]
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class UpgradeWithStopTests
 {
     private const string Remedy = "stop all nodes before you upgrade (on Kubernetes, scale the deployment to zero)";

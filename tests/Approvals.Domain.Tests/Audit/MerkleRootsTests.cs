@@ -5,7 +5,6 @@ using Approvals.Testing;
 
 namespace Approvals.Domain.Tests.Audit;
 
-[Trait("Kind", "Property")]
 public sealed class MerkleRootsTests
 {
     /// <summary>The leaves and roots with which implementations of Certificate Transparency are tested.</summary>

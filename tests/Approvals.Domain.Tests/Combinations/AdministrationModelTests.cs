@@ -7,7 +7,6 @@ using Approvals.Testing;
 namespace Approvals.Domain.Tests.Combinations;
 
 /// <summary>Runs the model's operations on administration requests whose creator passed the terms of a random policy.</summary>
-[Trait("Kind", "Property")]
 public sealed class AdministrationModelTests
 {
     [Fact]

@@ -6,8 +6,7 @@ namespace Approvals.Domain.Tests.Combinations;
 /// <summary>
 /// Checks the invariants on generated histories that combine features. See "The model test" in docs/contribute/testing.md.
 /// </summary>
-[Trait("Kind", "Property")]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class CombinationTests(ITestOutputHelper output)
 {
     [Theory]

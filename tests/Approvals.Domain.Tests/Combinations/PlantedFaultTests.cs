@@ -3,7 +3,7 @@ using Approvals.Domain.Tests.Combinations.Simulation;
 namespace Approvals.Domain.Tests.Combinations;
 
 /// <summary>Shows that the generated histories and the invariants can find bugs in holds and starts.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PlantedFaultTests
 {
     [Theory]

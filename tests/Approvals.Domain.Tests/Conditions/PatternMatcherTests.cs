@@ -17,8 +17,7 @@ public sealed partial class PatternMatcherTests
     ];
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
-    [Trait("Kind", "Property")]
+    [Trait("Tier", "CI")]
     public void Random_patterns_match_the_same_texts_as_in_dotnet() => Rounds.Run(Rounds.Seed(), seed =>
     {
         var random = new Random(seed);

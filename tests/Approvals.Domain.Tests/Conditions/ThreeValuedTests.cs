@@ -10,7 +10,6 @@ using static Approvals.Testing.NaiveEvaluator;
 namespace Approvals.Domain.Tests.Conditions;
 
 /// <summary>Compares the evaluator with a naive judge, on random expressions and contexts of which many cannot be judged.</summary>
-[Trait("Kind", "Property")]
 public sealed class ThreeValuedTests
 {
     private static readonly int Expressions = Rounds.Of(5_000);
@@ -24,7 +23,7 @@ public sealed class ThreeValuedTests
     ];
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public void Expression_approves_exactly_where_a_naive_judge_says_yes()
     {
         var tried = new Dictionary<Answer, int> { [Answer.No] = 0, [Answer.Unknown] = 0, [Answer.Yes] = 0 };

@@ -8,7 +8,6 @@ using FsCheck.Fluent;
 namespace Approvals.Domain.Tests.Context;
 
 /// <summary>Compares random pairs of contexts. Most pairs are nearly equal.</summary>
-[Trait("Kind", "Property")]
 public sealed class UnchangedExactlyTests
 {
     private static readonly int Pairs = Rounds.Of(1_000);

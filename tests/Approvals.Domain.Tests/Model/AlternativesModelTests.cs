@@ -11,8 +11,7 @@ namespace Approvals.Domain.Tests.Model;
 /// <summary>
 /// Runs random commands under random policies with the fields that only a named policy has, against a brute-force oracle.
 /// </summary>
-[Trait("Kind", "Property")]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class AlternativesModelTests
 {
     private const string Target = "user:p4";

@@ -13,8 +13,7 @@ namespace Approvals.Domain.Tests.Model;
 /// journal.
 /// </summary>
 /// <remarks>ShouldAllBe is not used here, because it compiles an expression at every call, which took most of the time.</remarks>
-[Trait("Kind", "Property")]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ModelTests
 {
     [Fact]

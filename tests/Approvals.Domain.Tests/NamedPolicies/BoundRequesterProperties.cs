@@ -12,7 +12,6 @@ namespace Approvals.Domain.Tests.NamedPolicies;
 /// Whatever a bound requester sends, it gets no approval that its policy would not have given. The judge reads the policy as it was written, and what happened, and
 /// of the request only who asked and who started it. It uses none of the product's rules.
 /// </summary>
-[Trait("Kind", "Property")]
 public sealed class BoundRequesterProperties
 {
     private static readonly int Histories = Rounds.Of(10_000);
@@ -25,7 +24,7 @@ public sealed class BoundRequesterProperties
     ];
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public void Bound_requester_gets_no_approval_that_its_policies_would_not_have_given()
     {
         var (refused, approved) = (0, new Dictionary<Cause, int>());

@@ -35,7 +35,7 @@ public sealed class TierCoverageTests
     ];
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public void Random_tiers_get_a_warning_exactly_if_a_request_skips_them()
     {
         var random = new Random(1);
@@ -56,7 +56,7 @@ public sealed class TierCoverageTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public void Random_auto_approval_without_a_warning_never_bypasses_a_stage()
     {
         var random = new Random(2);

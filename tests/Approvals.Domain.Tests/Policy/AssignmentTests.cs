@@ -7,7 +7,6 @@ using FsCheck.Fluent;
 
 namespace Approvals.Domain.Tests.Policy;
 
-[Trait("Kind", "Property")]
 public sealed class AssignmentTests
 {
     /// <param name="People">For each person, the indexes of the rules that this person can vote for.</param>

@@ -80,7 +80,7 @@ public sealed class RoutingTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public void Lists_that_need_too_many_comparisons_are_unknown()
     {
         var comparisons = string.Join(',', Enumerable.Repeat("""{"path":"","op":"eq","value":1}""", 150));

@@ -4,8 +4,7 @@ using Approvals.Testing;
 namespace Approvals.Domain.Tests.Silence;
 
 /// <summary>Runs random histories of requests that approve on timeout. <see cref="SilenceOracle"/> judges every timeout.</summary>
-[Trait("Kind", "Property")]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class SilenceModelTests
 {
     [Fact]

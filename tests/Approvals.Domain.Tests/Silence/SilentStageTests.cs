@@ -172,7 +172,7 @@ public sealed class SilentStageTests
     }
 
     [Theory]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [InlineData(500, null)]
     [InlineData(499, SilenceObstacle.TooFewApprovers)]
     public void Each_of_500_named_approvers_is_needed(int present, SilenceObstacle? obstacle)

@@ -4,7 +4,6 @@ using Approvals.Testing;
 
 namespace Approvals.Domain.Tests.Text;
 
-[Trait("Kind", "Property")]
 public sealed class HiddenCharactersTests
 {
     [Theory]

@@ -232,7 +232,7 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Every_route_answers_every_caller_as_the_table_says_and_a_refused_call_changes_nothing()
     {
         var state = isDecided ? "decided" : "pending";

@@ -1,4 +1,4 @@
 namespace Approvals.Host.Tests.Access;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class DecidedAuthorizationTests() : AuthorizationTests(isDecided: true);

@@ -5,7 +5,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 namespace Approvals.Host.Tests.Accounts;
 
 /// <summary>The out-of-office delegate of a user who has a local account.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class DelegateAccountTests
 {
     public static TheoryData<string> Databases => Providers;

@@ -47,7 +47,7 @@ public sealed class DeviceFlowTests
     }
 
     [Theory]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [InlineData("::1", false)]
     [InlineData("192.0.2.7", true)]
     public async Task Warning_appears_only_for_a_CLI_on_another_machine(string address, bool warns)
@@ -64,7 +64,7 @@ public sealed class DeviceFlowTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Guesses_are_limited()
     {
         await using var site = await StartAsync("sqlite");
@@ -83,7 +83,7 @@ public sealed class DeviceFlowTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Token_for_administration_needs_a_recent_sign_in_and_counts_as_one_for_ten_minutes()
     {
         await using var site = await StartAsync("sqlite");
@@ -100,8 +100,7 @@ public sealed class DeviceFlowTests
     }
 
     [Fact]
-    [Trait("Tier", "System")]
-    [Trait("Gate", "CI")]
+    [Trait("Tier", "CI")]
     public async Task Certified_client_completes_the_flow()
     {
         await using var site = await StartAsync("sqlite");

@@ -6,7 +6,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 
 namespace Approvals.Host.Tests.Accounts;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ForgotPasswordTests
 {
     private const string Ann = "ann@example.com";

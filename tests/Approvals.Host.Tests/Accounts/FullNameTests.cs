@@ -3,7 +3,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 
 namespace Approvals.Host.Tests.Accounts;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class FullNameTests
 {
     private const string Bob = "bob@example.com";

@@ -44,7 +44,7 @@ public sealed class InvitationTests
     }
 
     [MatrixTheory(CiCases = 1)]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [MemberData(nameof(Databases))]
     public async Task Reset_ends_sessions_and_marks_votes_on_older_requests(string provider)
     {
@@ -68,7 +68,7 @@ public sealed class InvitationTests
     }
 
     [MatrixTheory(CiCases = 1)]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [MemberData(nameof(Databases))]
     public async Task Operator_cannot_invite_or_reset_into_a_name_of_an_SSO_or_SCIM_user(string provider)
     {
@@ -92,7 +92,7 @@ public sealed class InvitationTests
     }
 
     [MatrixTheory(CiCases = 1)]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [MemberData(nameof(Databases))]
     public async Task Account_merges_into_the_SSO_user_who_keeps_the_history_but_not_the_password_or_roles(string provider)
     {
@@ -113,7 +113,7 @@ public sealed class InvitationTests
     }
 
     [MatrixTheory]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [InlineData("sqlite")]
     [InlineData("postgres")]
     public async Task Setup_link_creates_one_operator_and_none_is_valid_afterward(string provider)
@@ -167,7 +167,7 @@ public sealed class InvitationTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Disabled_local_accounts_accept_no_invitation_link_or_password()
     {
         await using var site = await StartAsync("sqlite", ("Auth:Local:Enabled", "false"));

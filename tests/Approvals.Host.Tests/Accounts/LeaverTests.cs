@@ -4,7 +4,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Accounts;
 
 /// <summary>What happens to the API keys and agents of a person who leaves.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class LeaverTests
 {
     private const string Kay = "kay@example.com";

@@ -5,7 +5,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 
 namespace Approvals.Host.Tests.Accounts;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ManagerTests
 {
     private const string Ann = "ann@example.com";

@@ -14,7 +14,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 namespace Approvals.Host.Tests.Accounts;
 
 /// <summary>How passkeys affect the rest of an account: its password, links, records and backups.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PasskeyAccountTests
 {
     private const string Ann = "ann@example.com";

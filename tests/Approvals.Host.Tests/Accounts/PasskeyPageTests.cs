@@ -4,7 +4,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 namespace Approvals.Host.Tests.Accounts;
 
 /// <summary>Where pages offer, explain and require passkeys.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PasskeyPageTests
 {
     private const string Ann = "ann@example.com";

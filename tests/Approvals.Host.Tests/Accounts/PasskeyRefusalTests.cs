@@ -5,7 +5,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 namespace Approvals.Host.Tests.Accounts;
 
 /// <summary>Each refused answer differs in one respect from an answer that the server accepts.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PasskeyRefusalTests(PasskeyRefusalTests.SharedSite shared) : IClassFixture<PasskeyRefusalTests.SharedSite>
 {
     private const string Origin = "http://localhost:8080";

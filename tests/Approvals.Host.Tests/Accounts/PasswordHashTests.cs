@@ -5,7 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Accounts;
 
 /// <summary>Tests the hasher that the server registers. The other in-process tests replace it with a cheap one.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PasswordHashTests
 {
     /// <summary>An ASP.NET Core Identity hash starts with a format byte, the ID of the hash function and the iteration count.</summary>

@@ -7,7 +7,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 
 namespace Approvals.Host.Tests.Accounts;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PasswordSignInTests
 {
     private const string Bob = "bob@example.com";
@@ -53,7 +53,6 @@ public sealed class PasswordSignInTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Concurrent_guesses_on_two_nodes_share_one_limit()
     {
         await using var first = await StartAsync("postgres");

@@ -10,7 +10,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 namespace Approvals.Host.Tests.Accounts;
 
 /// <summary>Scripts change local accounts and groups through the API.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PeopleApiTests
 {
     private const string Ann = "ann@example.com";

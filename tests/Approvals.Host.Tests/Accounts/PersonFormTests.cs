@@ -5,7 +5,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 namespace Approvals.Host.Tests.Accounts;
 
 /// <summary>The form that invites and edits a person, without JavaScript.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PersonFormTests(PickerSite team) : IClassFixture<PickerSite>
 {
     private const string Edit = "/people/edit";

@@ -4,7 +4,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 
 namespace Approvals.Host.Tests.Accounts;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PersonalTokenTests
 {
     private const string Ann = "ann@example.com";
@@ -66,7 +66,6 @@ public sealed class PersonalTokenTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Each_way_of_ending_a_token_reaches_a_second_node()
     {
         await using var first = await StartAsync("postgres");
@@ -98,7 +97,7 @@ public sealed class PersonalTokenTests
     }
 
     [Theory]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     [InlineData("loses a role")]
     [InlineData("is removed")]
     [InlineData("signs out of the browser")]

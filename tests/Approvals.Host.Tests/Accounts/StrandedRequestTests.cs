@@ -6,7 +6,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 namespace Approvals.Host.Tests.Accounts;
 
 /// <summary>The pages that confirm a reset or a deactivation, and the marks on requests that too few people can vote on.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class StrandedRequestTests
 {
     private const string Ann = "ann@example.com";
@@ -89,7 +89,6 @@ public sealed class StrandedRequestTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Reset_lists_only_the_requests_that_lose_the_vote()
     {
         await using var site = await StartAsync("sqlite");

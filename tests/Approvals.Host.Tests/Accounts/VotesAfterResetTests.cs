@@ -3,7 +3,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 
 namespace Approvals.Host.Tests.Accounts;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class VotesAfterResetTests
 {
     private const string Bob = "bob@example.com";
@@ -53,7 +53,6 @@ public sealed class VotesAfterResetTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Named_approver_who_lost_the_vote_is_not_asked_again_and_the_requester_learns_why()
     {
         await using var site = await StartAsync("sqlite", mailbox);

@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Addresses;
 
 [Collection(WithSqliteServices.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class HostHeaderTests(SqliteServices services)
 {
     [MatrixTheory]

@@ -7,7 +7,7 @@ namespace Approvals.Host.Tests.Addresses;
 /// The service runs below the path /approvals, which is also the beginning of some of its routes. The first value of a theory stands for a proxy
 /// that keeps this path, the second value for a proxy that removes it.
 /// </summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed partial class PathBaseTests(PathBaseTests.Shared shared) : IClassFixture<PathBaseTests.Shared>
 {
     private const string Base = "/approvals";
@@ -49,7 +49,6 @@ public sealed partial class PathBaseTests(PathBaseTests.Shared shared) : IClassF
     }
 
     [Theory]
-    [Trait("Tier", "Exhaustive")]
     [InlineData(Base)]
     [InlineData("")]
     public async Task Assets_OpenApi_document_and_problems_use_the_base_path(string before)
@@ -82,7 +81,7 @@ public sealed partial class PathBaseTests(PathBaseTests.Shared shared) : IClassF
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task SignIn_at_a_provider_returns_below_the_base_path()
     {
         await using var provider = new OidcProvider();

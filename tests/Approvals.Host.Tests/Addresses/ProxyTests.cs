@@ -20,7 +20,7 @@ public sealed class ProxyTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task X_Forwarded_For_is_followed_through_a_chain_of_known_proxies() =>
         (await WithChain("127.0.0.1, 10.0.0.0/8", "203.0.113.7, 10.1.2.3")).ShouldBe("203.0.113.7");
 

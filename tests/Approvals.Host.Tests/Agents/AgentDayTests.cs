@@ -14,7 +14,7 @@ namespace Approvals.Host.Tests.Agents;
 /// The day of an approver with three agents, which ask for the 300 tool calls of the demonstration through their hooks. Everything is decided with the forms of the pages, and each form that is
 /// sent is a press. Looking costs none, because the desk goes on by itself. It measures a figure: other tests show what allowances and groups do.
 /// </summary>
-[Trait("Tier", "Soak")]
+[Trait("Tier", "Release")]
 public sealed partial class AgentDayTests(ITestOutputHelper output) : IAsyncLifetime
 {
     private const int AtMostOneIn = 20;

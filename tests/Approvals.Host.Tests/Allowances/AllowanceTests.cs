@@ -101,7 +101,7 @@ public abstract partial class AllowanceTests(SharedServices services)
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task It_ends_when_who_granted_it_leaves_the_group_that_decides_and_stays_ended_when_they_come_back()
     {
         var (agent, name) = (await AgentAsync("group:release"), $"carl-{Guid.NewGuid():N}@company.com");

@@ -4,7 +4,7 @@ using Approvals.Host.Tests.Support.Services;
 namespace Approvals.Host.Tests.Allowances;
 
 /// <summary>A minimum policy with <c>AllowAllowances: false</c> makes approvers review every request that it covers.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ForbiddenAllowanceTests : IDisposable
 {
     private static readonly User Root = User.Of("root@company.com", ["operator"]);

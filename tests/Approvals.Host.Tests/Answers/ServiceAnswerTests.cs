@@ -7,7 +7,7 @@ using Approvals.Host.Tests.Support.Services;
 namespace Approvals.Host.Tests.Answers;
 
 /// <summary>Compares responses with a golden file, for those requests that need the whole service.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ServiceAnswerTests : IAsyncLifetime
 {
     private static readonly User Root = User.Of("root@company.com", ["operator", "requester"]);

@@ -7,7 +7,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.ArtifactReview;
 
 /// <summary>The request page and the embedded card show every artifact without expanding anything, and no page shows a secret.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ArtifactPageTests(ContextTests.SharedService service) : IClassFixture<ContextTests.SharedService>
 {
     private static readonly string Ci = Tokens.Create("ci@company.com", ["requester"], []);
@@ -57,7 +57,6 @@ public sealed class ArtifactPageTests(ContextTests.SharedService service) : ICla
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task No_page_shows_a_secret_and_the_stored_request_is_unchanged()
     {
         var workflow = Guid.NewGuid().ToString();

@@ -7,7 +7,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.ArtifactReview;
 
 /// <summary>The review view shows every artifact as numbered lines, with an index, on pages of a bounded size.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ReviewViewTests(ContextTests.SharedService service) : IClassFixture<ContextTests.SharedService>
 {
     private const string Patch = """

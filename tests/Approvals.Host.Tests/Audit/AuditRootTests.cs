@@ -8,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Audit;
 
 /// <summary>The running service signs a root of its journal, writes it to the directory, and shows it to auditors.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class AuditRootTests : IDisposable
 {
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-roots-").FullName;

@@ -6,7 +6,7 @@ using Microsoft.Data.Sqlite;
 namespace Approvals.Host.Tests.Audit;
 
 /// <summary>Somebody changes an approval in the database, but not its journal. The service neither calls it verified any more, nor signs what it says.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ChangedStateTests(ChangedStateTests.SharedService shared) : IClassFixture<ChangedStateTests.SharedService>
 {
     private static readonly User Ci = User.Of("ci@example.com", ["requester"]);

@@ -6,7 +6,7 @@ using Microsoft.IdentityModel.Tokens;
 
 namespace Approvals.Host.Tests.Auth;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class AuthorityTokenTests : IAsyncLifetime
 {
     private readonly ManualTime time = new();

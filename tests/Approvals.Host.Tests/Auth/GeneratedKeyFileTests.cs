@@ -19,7 +19,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Auth;
 
 /// <summary>A SQLite server with neither a key file nor a certificate in its settings.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class GeneratedKeyFileTests : IDisposable
 {
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-generated-key-").FullName;

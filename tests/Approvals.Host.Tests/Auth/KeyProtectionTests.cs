@@ -17,7 +17,7 @@ public sealed class KeyProtectionTests : IDisposable
     public void Dispose() => Directory.Delete(directory, recursive: true);
 
     [Theory]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [InlineData("KeyFile")]
     [InlineData("Certificate")]
     public async Task Session_keys_are_encrypted_in_the_database_and_readable_after_a_restart(string setting)

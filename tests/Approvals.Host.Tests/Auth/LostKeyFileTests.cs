@@ -12,7 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Host.Tests.Auth;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class LostKeyFileTests : IDisposable
 {
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-lost-key-").FullName;

@@ -45,7 +45,7 @@ public sealed partial class RecentSignInTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Personal_token_is_as_old_as_its_sign_in_but_still_overrides_and_deactivates()
     {
         await using var site = await StartAsync("sqlite");
@@ -63,7 +63,7 @@ public sealed partial class RecentSignInTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Old_session_can_keep_or_remove_its_delegate_but_cannot_name_one()
     {
         await using var site = await StartAsync("sqlite");
@@ -79,7 +79,7 @@ public sealed partial class RecentSignInTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task JWT_administers_whatever_its_auth_time_and_a_future_one_proves_nothing()
     {
         await using var site = await StartAsync("sqlite");
@@ -97,7 +97,7 @@ public sealed partial class RecentSignInTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Old_session_revokes_and_rejects_but_neither_proposes_nor_approves_a_change()
     {
         await using var team = await LocalTeam.StartAsync("sqlite", "user:sam@example.com");
@@ -117,7 +117,7 @@ public sealed partial class RecentSignInTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Email_link_approves_an_administration_request_only_after_a_recent_sign_in()
     {
         var mailbox = new Mailbox();

@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Binding;
 
 /// <summary>HTTP HEAD requests to every route of the service.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class HeadTests(SqliteServices services) : IClassFixture<SqliteServices>, IAsyncLifetime
 {
     private static readonly User Ci = User.Of("ci@company.com", ["requester"]);

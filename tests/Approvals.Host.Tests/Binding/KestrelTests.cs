@@ -9,7 +9,7 @@ namespace Approvals.Host.Tests.Binding;
 
 /// <summary>What depends on the real server, because the server in memory of other tests has no limits and no HTTP/2.</summary>
 [Collection(WithBrowserTestHost.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class KestrelTests(SharedBrowserTestHost shared)
 {
     [Fact]

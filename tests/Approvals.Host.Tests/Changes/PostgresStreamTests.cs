@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Changes;
 
 [Collection(WithPostgresServices.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresStreamTests(PostgresServices services) : StreamTests(services)
 {
     private readonly Service other = services.Two;

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Options;
 namespace Approvals.Host.Tests.Cluster;
 
 /// <summary>Two nodes in this process, on one PostgreSQL database. A test that drains or stops a node starts a third one.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ClusterTests(PostgresServices services) : IClassFixture<PostgresServices>, IAsyncLifetime
 {
     private static readonly User Operator = User.Of("root", ["operator"]);
@@ -83,7 +83,7 @@ public sealed class ClusterTests(PostgresServices services) : IClassFixture<Post
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Node_drained_through_another_node_is_not_ready_and_still_serves_requests()
     {
         await using var third = new Service("postgres", services.Database);
@@ -98,7 +98,7 @@ public sealed class ClusterTests(PostgresServices services) : IClassFixture<Post
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Drain_that_is_repeated_with_its_key_on_another_node_is_about_the_first_node()
     {
         await using var third = new Service("postgres", services.Database);
@@ -118,7 +118,7 @@ public sealed class ClusterTests(PostgresServices services) : IClassFixture<Post
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Node_that_stopped_is_reported_as_gone()
     {
         string id;

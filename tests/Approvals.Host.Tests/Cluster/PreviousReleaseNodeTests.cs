@@ -10,7 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Cluster;
 
 /// <summary>A row in <c>cluster_nodes</c> stands for a running node of the previous release.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PreviousReleaseNodeTests
 {
     [Fact]

@@ -8,7 +8,7 @@ namespace Approvals.Host.Tests.Commands;
 /// <summary>Counts the work of the <see cref="CostScenario"/>, so that a feature has to state what it adds to every request.</summary>
 /// <remarks>The tests run alone, because allocations are counted for the whole process.</remarks>
 [Collection(TelemetryCollection.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class CostBudgetTests(ITestOutputHelper output)
 {
     /// <summary>5 to 10% above the measured mean.</summary>

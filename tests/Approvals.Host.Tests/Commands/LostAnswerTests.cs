@@ -9,7 +9,7 @@ namespace Approvals.Host.Tests.Commands;
 /// one effect.
 /// </summary>
 [Collection(WithBreakableDatabase.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class LostAnswerTests(ServiceWithBreakableDatabase wired)
 {
     private static readonly User Requester = User.Of("ci@example.com", ["requester", "auditor"]);

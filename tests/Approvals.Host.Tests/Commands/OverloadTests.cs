@@ -20,7 +20,7 @@ public sealed class OverloadTests(ServiceWithBreakableDatabase wired)
     private readonly Service service = wired.Service;
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Votes_above_the_limit_are_refused_while_the_others_wait_and_all_succeed_afterwards()
     {
         // After a connection that another test broke, the service does not query the database for a moment.

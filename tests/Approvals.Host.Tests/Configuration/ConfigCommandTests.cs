@@ -4,7 +4,7 @@ using Approvals.Host.Tests.Support;
 
 namespace Approvals.Host.Tests.Configuration;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ConfigCommandTests
 {
     private const string Secret = "hunter2";

@@ -38,7 +38,7 @@ public sealed class DurationUnitTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Log_and_doctor_explain_the_number_and_the_value_is_unchanged()
     {
         await using var host = BrowserTestHost.Start(("Approvals:DefaultTimeout", "3600"));

@@ -78,7 +78,7 @@ public sealed class MisspelledVariableTests
             .Errors[^1].ShouldContain("Rename it to Database__Provider");
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Empty_PostgreSQL_database_gets_no_table_but_an_existing_one_is_only_warned_about()
     {
         var connection = await SharedPostgres.CreateDatabaseAsync();

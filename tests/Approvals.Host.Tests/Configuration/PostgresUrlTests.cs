@@ -10,7 +10,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Configuration;
 
 /// <summary>Gives each URL to <c>psql</c> and to the server, and compares the sessions that PostgreSQL logs.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class PostgresUrlTests(UrlServers servers) : IClassFixture<UrlServers>, IDisposable
 {
     private const string Ann = "postgres://ann:hunter2@";

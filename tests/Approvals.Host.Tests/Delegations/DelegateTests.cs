@@ -11,7 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Delegations;
 
 /// <summary>What delegates, replaced approvers and notified users read, and who holds the vote.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class DelegateTests(DelegateTests.Server server) : IClassFixture<DelegateTests.Server>
 {
     private static readonly string Root = LocalSite.Operator;

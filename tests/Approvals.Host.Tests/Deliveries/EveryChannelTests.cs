@@ -13,7 +13,7 @@ namespace Approvals.Host.Tests.Deliveries;
 /// <summary>
 /// The whole service with a mail server, Slack, a webhook, a Teams workflow and Discord. Each of them is real software or a fake that is as strict.
 /// </summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed partial class EveryChannelTests : IAsyncLifetime
 {
     private static readonly User Ci = User.Of("ci@example.com", ["requester"]);

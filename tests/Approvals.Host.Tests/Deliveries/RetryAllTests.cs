@@ -4,7 +4,7 @@ using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Deliveries;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class RetryAllTests
 {
     private const string Retry = "/deliveries/retry?channel=email";

@@ -12,7 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Deliveries;
 
 /// <summary>Email addresses that no sign-in has shown, as recipients and as voters.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class UnknownAddressTests(GroupMemberTests.Site site) : IClassFixture<GroupMemberTests.Site>
 {
     private const string Outsider = "eve@outside.example";

@@ -9,7 +9,7 @@ public sealed class DemoTests
     private static readonly JwtOptions Jwt = new() { SigningKey = System.Text.Encoding.UTF8.GetBytes(Testing.Tokens.SigningKey) };
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Demo_command_fills_an_empty_service_once_through_its_API()
     {
         await using var site = BrowserTestHost.Start();

@@ -4,7 +4,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Deploy;
 
 /// <summary>Runs the commands of the cluster, systemd and upgrade pages in order, on a Debian machine that has neither the server nor a database.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class AdminGuideWalkTests
 {
     /// <summary>The addresses of Slack, of the mail server and of the webhook receiver lead to the program that plays them. It counts as public.</summary>

@@ -5,7 +5,7 @@ namespace Approvals.Host.Tests.Deploy;
 
 /// <summary>Runs the examples in <c>docs/reference/api.md</c>.</summary>
 [Collection(WithBrowserTestHost.Name)]
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class ApiExampleTests(SharedBrowserTestHost shared)
 {
     private static readonly MarkdownPage Page = new("docs/reference/api.md");

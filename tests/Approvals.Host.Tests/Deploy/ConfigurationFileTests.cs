@@ -10,7 +10,7 @@ public sealed class ConfigurationFileTests : IDisposable
     public void Dispose() => command.Dispose();
 
     [Theory]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     [InlineData("deploy/servers.tls.cfg")]
     [InlineData("deploy/servers.docker.cfg")]
     public async Task HAProxy_accepts_its_settings(string servers)
@@ -24,7 +24,7 @@ public sealed class ConfigurationFileTests : IDisposable
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Nginx_accepts_its_settings()
     {
         await MakeCertificateAsync();
@@ -36,7 +36,7 @@ public sealed class ConfigurationFileTests : IDisposable
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Systemd_accepts_the_unit_and_finds_little_that_it_exposes()
     {
         // The program has to exist where the unit is verified.
@@ -51,7 +51,7 @@ public sealed class ConfigurationFileTests : IDisposable
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Prometheus_accepts_its_settings_and_each_alert_is_raised_by_its_cause()
     {
         command.Copy("deploy/prometheus/rules.yml");
@@ -78,7 +78,7 @@ public sealed class ConfigurationFileTests : IDisposable
     }
 
     [Theory]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     [InlineData(10)]
     [InlineData(30)]
     public async Task Pod_is_killed_only_after_all_shutdown_steps(int drain)

@@ -4,7 +4,7 @@ using k8s.Models;
 
 namespace Approvals.Host.Tests.Deploy;
 
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class HelmChartTests
 {
     /// <summary>Turns on everything that is off by default.</summary>

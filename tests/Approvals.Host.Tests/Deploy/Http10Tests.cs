@@ -7,7 +7,7 @@ namespace Approvals.Host.Tests.Deploy;
 
 /// <summary>Sends requests as a proxy does that speaks HTTP/1.0 to the server. No request has the ID that they name.</summary>
 [Collection(WithBrowserTestHost.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class Http10Tests(SharedBrowserTestHost shared)
 {
     private const string Start = "POST /api/approvals/0199aaaa-0001-7000-8000-000000000009/start";

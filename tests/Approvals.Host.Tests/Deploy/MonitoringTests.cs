@@ -15,7 +15,6 @@ public sealed class MonitoringTests
         Monitoring.Metrics.Except(OfOthers, StringComparer.Ordinal).Except(DocumentedMetric.Read().SelectMany(metric => metric.Series), StringComparer.Ordinal).ShouldBeEmpty();
 
     [Fact]
-    [Trait("Tier", "Lint")]
     public void Every_alert_leads_to_a_heading_of_a_troubleshooting_page()
     {
         var pages = new List<string> { "docs/operate/troubleshooting.md", "docs/troubleshoot/nobody-notified.md" };
@@ -24,7 +23,7 @@ public sealed class MonitoringTests
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Prometheus_understands_every_query_of_the_dashboard()
     {
         using var command = new Command();

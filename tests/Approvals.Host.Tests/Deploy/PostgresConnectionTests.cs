@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Deploy;
 
 /// <summary>The server and its commands connect to PostgreSQL as they do in a deployment.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class PostgresConnectionTests : IDisposable
 {
     private readonly Command command = new();

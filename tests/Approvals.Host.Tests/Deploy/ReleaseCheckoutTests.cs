@@ -1,7 +1,7 @@
 namespace Approvals.Host.Tests.Deploy;
 
 /// <summary>The release jobs run as root in a container, on a checkout that belongs to the runner's user.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class ReleaseCheckoutTests
 {
     [Theory]

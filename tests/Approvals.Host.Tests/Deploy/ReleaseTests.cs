@@ -6,7 +6,7 @@ using Xunit.Abstractions;
 namespace Approvals.Host.Tests.Deploy;
 
 /// <summary>What <c>./package</c> and the Dockerfile make, on machines that have nothing else.</summary>
-[Trait("Tier", "Soak")]
+[Trait("Tier", "Release")]
 public sealed class ReleaseTests(CleanDebian debian, ITestOutputHelper output) : IClassFixture<CleanDebian>, IDisposable
 {
     /// <summary>Somebody asks in the background with <c>ASK</c>, and goes on when the first question that waits for Ann is approved.</summary>
@@ -82,8 +82,7 @@ public sealed class ReleaseTests(CleanDebian debian, ITestOutputHelper output) :
     }
 
     [Fact]
-    [Trait("Kind", "Latency")]
-    public async Task Image_is_small_runs_as_a_number_and_serves_from_a_read_only_root()
+    public async Task Image_is_small_runs_as_a_number_and_serves_from_a_read_only_root_with_measured_latency()
     {
         await BuildImageAsync("amd64");
 

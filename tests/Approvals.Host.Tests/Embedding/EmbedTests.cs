@@ -122,7 +122,7 @@ public sealed class EmbedTests : IClassFixture<EmbedTests.Portal>
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Embedded_card_links_to_the_request_page_below_the_public_URL()
     {
         await using var site = BrowserTestHost.Start(("PublicUrl", "https://example.com/gate"));
@@ -159,7 +159,7 @@ public sealed class EmbedTests : IClassFixture<EmbedTests.Portal>
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Embed_token_expires()
     {
         await using var site = BrowserTestHost.Start();

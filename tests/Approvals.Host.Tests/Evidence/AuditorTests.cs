@@ -16,7 +16,7 @@ using static Approvals.Host.Tests.Evidence.EvidenceSite;
 namespace Approvals.Host.Tests.Evidence;
 
 /// <summary>An auditor reads the administration log, people and keys, and reconciles a period.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class AuditorTests(EvidenceSite site) : IClassFixture<EvidenceSite>
 {
     private static readonly string Olivia = TokenOf("olivia", "operator", "requester");

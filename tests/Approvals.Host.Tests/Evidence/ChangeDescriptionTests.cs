@@ -18,7 +18,7 @@ using Xunit.Abstractions;
 namespace Approvals.Host.Tests.Evidence;
 
 /// <summary>The export and the pages say what changed, and whether an approved change was applied.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed partial class ChangeDescriptionTests(ITestOutputHelper output)
 {
     private static readonly (string, string) Admin = ("Approvals:Admin:Approvers", "user:sam@example.com");

@@ -5,7 +5,7 @@ using Approvals.Host.Tests.Support;
 namespace Approvals.Host.Tests.Evidence;
 
 /// <summary>The summary gives the periods in which each control was on.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed partial class ControlPeriodTests : IDisposable
 {
     private const string Deploys = "Minimum policy with WorkflowId: deploy-*; MinApprovers: 2";

@@ -5,7 +5,7 @@ using static Approvals.Host.Tests.Evidence.EvidenceSite;
 namespace Approvals.Host.Tests.Evidence;
 
 /// <summary>Without two-person administration, each way around a quorum appears in the administration log and in the evidence.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ExceptionTests(EvidenceSite site) : IClassFixture<EvidenceSite>
 {
     private static readonly string Ann = TokenOf("ann", "approver");

@@ -5,7 +5,7 @@ using static Approvals.Host.Tests.Evidence.EvidenceSite;
 namespace Approvals.Host.Tests.Evidence;
 
 /// <summary>An operator who causes a policy to fall back, and then votes, appears in the evidence.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class FallbackExceptionTests(EvidenceSite site) : IClassFixture<EvidenceSite>
 {
     private static readonly string Other = TokenOf("other", "operator");

@@ -10,7 +10,7 @@ using static Approvals.Host.Tests.Evidence.EvidenceSite;
 namespace Approvals.Host.Tests.Evidence;
 
 /// <summary>Freezes in the evidence and the statistics, and after a deactivation or an erasure.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class FreezeRecordTests : IAsyncLifetime
 {
     private static readonly string Ann = TokenOf("ann", "approver");

@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Evidence;
 
 /// <summary>One administrator sets up a team of six and its pipeline. Honest work has no exception, and each bypass has one.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class HonestMonthTests : IAsyncLifetime
 {
     private static readonly string Olga = Tokens.Create("olga@example.com", ["operator", "approver"], ["release"], TimeSpan.FromDays(60));

@@ -10,7 +10,7 @@ using static Approvals.Host.Tests.Evidence.EvidenceSite;
 namespace Approvals.Host.Tests.Evidence;
 
 /// <summary>Erasing a person destroys no more evidence than it must.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PersonErasureTests(EvidenceSite site) : IClassFixture<EvidenceSite>
 {
     private static readonly string Root = TokenOf("root", "operator");

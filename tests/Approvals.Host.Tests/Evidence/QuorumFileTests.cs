@@ -4,7 +4,7 @@ using static Approvals.Host.Tests.Evidence.EvidenceSite;
 namespace Approvals.Host.Tests.Evidence;
 
 /// <summary>The CSV files alone show who was entitled to vote, and that each quorum was met.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class QuorumFileTests : IAsyncLifetime
 {
     private static readonly string Olga = TokenOf("olga", "operator");

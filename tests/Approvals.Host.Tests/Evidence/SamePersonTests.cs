@@ -5,7 +5,7 @@ using static Approvals.Host.Tests.Evidence.EvidenceSite;
 namespace Approvals.Host.Tests.Evidence;
 
 /// <summary>Two parties to a request that lead to one person are an exception. The server has email, so no link has to be seen.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class SamePersonTests : IAsyncLifetime
 {
     private static readonly string Olga = TokenOf("olga", "operator", "approver");

@@ -9,7 +9,7 @@ using static Approvals.Host.Tests.Evidence.EvidenceSite;
 namespace Approvals.Host.Tests.Evidence;
 
 /// <summary>The export checks and signs the whole state of a request, whatever happens to the request after its decision.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class WholeStateTests : IAsyncLifetime
 {
     private static readonly string Root = LocalSite.Operator;

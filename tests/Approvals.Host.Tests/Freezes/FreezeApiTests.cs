@@ -258,7 +258,7 @@ public sealed class FreezeApiTests(RedeemTests.Nodes nodes) : IClassFixture<Rede
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Stream_tells_subscribers_to_reload_after_a_lift()
     {
         var freeze = await FreezeAsync();

@@ -6,7 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Freezes;
 
 /// <summary>Freezes and start times on the pages, without JavaScript.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class FreezePageTests : IAsyncLifetime
 {
     private LocalSite site = null!;

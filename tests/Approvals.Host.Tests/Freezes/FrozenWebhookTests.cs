@@ -6,7 +6,7 @@ using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Freezes;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class FrozenWebhookTests
 {
     private static readonly User Root = User.Of("root", ["operator", "requester"]);

@@ -3,7 +3,7 @@ using Approvals.Host.Tests.Support.Services;
 namespace Approvals.Host.Tests.GitHub;
 
 /// <summary>An approval covers only the runs that its approvers could have known about.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ApprovalScopeTests(GitHubSite site) : DeploymentScenario(site)
 {
     /// <summary>An environment, and a policy name, that no other test uses.</summary>

@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.GitHub;
 
 /// <summary>Several nodes, and nodes that end, in front of GitHub.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class DeploymentNodeTests
 {
     /// <summary>For what waits until nodes have joined or shards have moved.</summary>
@@ -41,7 +41,7 @@ public sealed class DeploymentNodeTests
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task One_of_two_nodes_fetches_what_GitHub_could_not_deliver_and_the_other_goes_on_when_it_is_gone()
     {
         await using var github = await FakeGitHub.StartAsync();

@@ -220,7 +220,7 @@ public sealed class DeploymentTests(GitHubSite site) : DeploymentScenario(site)
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Decision_arrives_after_expired_tokens_rate_limits_and_an_outage()
     {
         var run = GitHub.Run(repository, commit);

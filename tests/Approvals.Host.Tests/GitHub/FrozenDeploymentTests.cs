@@ -4,7 +4,7 @@ using Approvals.Testing;
 
 namespace Approvals.Host.Tests.GitHub;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class FrozenDeploymentTests(GitHubSite site) : DeploymentScenario(site)
 {
     private string? freeze;

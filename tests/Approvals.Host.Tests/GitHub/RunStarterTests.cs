@@ -1,7 +1,7 @@
 namespace Approvals.Host.Tests.GitHub;
 
 /// <summary>Users cannot approve a run that they started or re-ran.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class RunStarterTests(GitHubSite site) : DeploymentScenario(site)
 {
     [Fact]

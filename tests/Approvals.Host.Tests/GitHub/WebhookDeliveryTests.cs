@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.GitHub;
 
 /// <summary>Which webhook deliveries the service accepts, and which it fetches again.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class WebhookDeliveryTests(GitHubSite site) : IClassFixture<GitHubSite>
 {
     private static readonly User Root = User.Of("root@company.com", ["operator"]);

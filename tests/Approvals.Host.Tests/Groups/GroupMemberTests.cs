@@ -20,7 +20,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Groups;
 
 /// <summary>The messages that members get from a new installation with email and Slack, and the votes that they cast from them.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed partial class GroupMemberTests(GroupMemberTests.Site site) : IClassFixture<GroupMemberTests.Site>
 {
     private static readonly User Rita = User.Of("rita@example.com", ["requester"]);

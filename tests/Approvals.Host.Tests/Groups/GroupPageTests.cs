@@ -8,7 +8,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 
 namespace Approvals.Host.Tests.Groups;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed partial class GroupPageTests
 {
     private const string Ann = "ann@example.com";
@@ -53,7 +53,6 @@ public sealed partial class GroupPageTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Directory_group_is_paged_and_read_only_and_the_lists_are_paged_too()
     {
         await using var site = await StartAsync("sqlite", ("Auth:Scim:Token", ScimClient.Token), ("Auth:Local:Enabled", "true"));

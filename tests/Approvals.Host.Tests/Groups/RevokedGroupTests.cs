@@ -15,7 +15,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Groups;
 
 /// <summary>A user loses a group, on two nodes and through several channels. Only the groups of the newest token count. Each test has its own user.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class RevokedGroupTests : IClassFixture<RevokedGroupTests.TwoNodes>
 {
     private static readonly DateTimeOffset Now = TimeProvider.System.GetUtcNow();

@@ -8,7 +8,7 @@ namespace Approvals.Host.Tests.Guards;
 
 /// <summary>Forms that exceed a limit, or that arrive without their cookie, on the real web server.</summary>
 [Collection(WithBrowserTestHost.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class FormLimitTests(SharedBrowserTestHost shared)
 {
     private const string Editor = "/new-policy";
@@ -32,7 +32,6 @@ public sealed class FormLimitTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Every_form_over_the_limit_returns_413_with_its_text()
     {
         using var olga = await OperatorAsync();

@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Guards;
 
 /// <summary>Finds every form, and checks that it reports success only while its effect holds.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class FormResultTests(FormSite site) : IClassFixture<FormSite>
 {
     private static readonly Dictionary<string, Func<FormSite, Task<FormUse>>> Uses =

@@ -6,7 +6,7 @@ namespace Approvals.Host.Tests.Guards;
 
 /// <summary>The security headers of the responses.</summary>
 [Collection(WithBrowserTestHost.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class HeaderTests(SharedBrowserTestHost shared)
 {
     private readonly BrowserTestHost site = shared.Site;

@@ -15,7 +15,6 @@ public sealed partial class GuideContentTests(SharedBrowserTestHost shared)
 
     /// <summary>A link to a file that is not hosted becomes a span. <see cref="GuideTests"/> follows the other links.</summary>
     [Fact]
-    [Trait("Tier", "Lint")]
     public void Only_pages_for_contributors_link_to_files_that_are_not_hosted()
     {
         var pages = Library.Groups.Where(group => group.Title != "Contribute").SelectMany(group => group.Pages);

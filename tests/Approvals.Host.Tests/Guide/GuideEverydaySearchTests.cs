@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 namespace Approvals.Host.Tests.Guide;
 
 /// <summary>Searches in everyday words and with typing errors, judged by the section that answers each.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class GuideEverydaySearchTests(ITestOutputHelper output)
 {
     private static readonly GuideLibrary Library = new(new Links(null, () => []));

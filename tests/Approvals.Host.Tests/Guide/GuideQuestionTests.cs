@@ -4,7 +4,7 @@ using Approvals.Web.Guide;
 namespace Approvals.Host.Tests.Guide;
 
 /// <summary>Ordinary questions, as people type them into the search of the built-in guide.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class GuideQuestionTests
 {
     private static readonly GuideLibrary Library = new(new Links(null, () => []));

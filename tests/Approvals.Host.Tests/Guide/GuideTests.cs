@@ -13,7 +13,7 @@ namespace Approvals.Host.Tests.Guide;
 
 /// <summary>The documentation as the service shows it.</summary>
 [Collection(WithBrowserTestHost.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed partial class GuideTests(SharedBrowserTestHost shared)
 {
     private const string Root = "/docs/guide";
@@ -51,7 +51,6 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
 
     /// <summary>A link that is right here is right on GitHub too, because it is written relative to the file and leads to the same anchor.</summary>
     [Fact]
-    [Trait("Tier", "Lint")]
     public async Task Links_lead_to_pages_headings_and_pictures_that_exist()
     {
         using var visitor = shared.Site.Visitor();
@@ -76,7 +75,6 @@ public sealed partial class GuideTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
-    [Trait("Tier", "Lint")]
     public async Task Links_that_the_server_and_the_clients_print_lead_to_pages_and_headings_that_exist()
     {
         using var visitor = shared.Site.Visitor();

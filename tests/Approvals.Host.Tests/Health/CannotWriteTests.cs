@@ -15,7 +15,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Health;
 
 /// <summary>A full or read-only database is reported as such, and not as one that does not respond.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class CannotWriteTests
 {
     private const string Detail = "The database cannot write, because its disk is full or it is read-only.";

@@ -6,7 +6,7 @@ namespace Approvals.Host.Tests.Health;
 
 /// <summary>Runs alone, because a server exports the metrics of every server in its process.</summary>
 [Collection(TelemetryCollection.Name)]
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class CheckScenarioTests(ITestOutputHelper output)
 {
     public static TheoryData<string> Codes => [.. ServerChecks.All.Select(check => check.Code)];

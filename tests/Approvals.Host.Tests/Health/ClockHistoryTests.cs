@@ -10,7 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Health;
 
 /// <summary>The database's clock stands still in these tests, except when they set it.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ClockHistoryTests : IAsyncLifetime
 {
     private static readonly DateTimeOffset Noon = new(2030, 1, 1, 12, 0, 0, TimeSpan.Zero);

@@ -7,7 +7,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 namespace Approvals.Host.Tests.History;
 
 /// <summary>History and Statistics for a team that has an expense form and no workflows.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ExpenseListTests
 {
     private static readonly string Secret = "ghp_" + string.Concat(Enumerable.Repeat("a1B2c3", 6));

@@ -8,7 +8,7 @@ namespace Approvals.Host.Tests.History;
 /// Filter values in page addresses. When a page cannot read a value, it still shows the list without this filter and names the value.
 /// </summary>
 [Collection(WithBrowserTestHost.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class FilterTests(SharedBrowserTestHost shared)
 {
     private readonly BrowserTestHost site = shared.Site;

@@ -6,7 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.History;
 
 /// <summary>Filters, search and user-supplied text on the pages for requesters, operators and auditors.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class RolePageTests
 {
     private const string Hostile = "</textarea>\"'><img src=x onerror=alert(1)>";

@@ -40,7 +40,7 @@ public sealed class InboxPageTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Operator_starts_with_the_checklist_and_then_with_the_system_status()
     {
         await using var fresh = BrowserTestHost.Start();

@@ -10,7 +10,7 @@ public sealed class InboxSelectionTests
     private static readonly string[] Approvers = ["user:ann@example.com"];
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Select_all_leaves_out_the_three_of_50_requests_that_drop_tables()
     {
         await using var site = await LocalSite.StartAsync("sqlite");
@@ -38,7 +38,7 @@ public sealed class InboxSelectionTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Approver_filters_pending_and_decided_requests_by_policy()
     {
         await using var site = await LocalSite.StartAsync("sqlite");

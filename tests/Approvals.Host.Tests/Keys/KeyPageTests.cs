@@ -7,7 +7,7 @@ namespace Approvals.Host.Tests.Keys;
 
 /// <summary>The page on which operators make and revoke API keys.</summary>
 [Collection(WithBrowserTestHost.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed partial class KeyPageTests(SharedBrowserTestHost shared)
 {
     private const string Page = "/keys";

@@ -3,5 +3,5 @@ using Approvals.Host.Tests.Support.Services;
 namespace Approvals.Host.Tests.Keys;
 
 [Collection(WithPostgresServices.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresKeyTests(PostgresServices services) : KeyTests(services);

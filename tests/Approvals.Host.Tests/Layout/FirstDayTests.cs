@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Layout;
 
 /// <summary>A new installation shows only what a small team needs.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed partial class FirstDayTests
 {
     private static readonly string Job = Tokens.Create("job@example.com", ["requester"], []);

@@ -23,7 +23,7 @@ namespace Approvals.Host.Tests.Migrations;
 /// The databases and the answers are in <c>StoredFormats</c>; <c>record.py</c> there makes them with a real host. Format 1 had other migrations, 0001 to 0009.
 /// Format 2 has today's 0001 to 0014. Formats 3 to 9 (versions 0.1.0 to 0.7.0) end with 0028, 0035, 0043, 0047, 0052, 0056 and 0059.
 /// </summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed partial class StoredFormatTests : IDisposable
 {
     private const string Key = "ak_of_the_program_that_asks_in_these_tests";
@@ -182,7 +182,6 @@ public sealed partial class StoredFormatTests : IDisposable
     }
 
     [Theory]
-    [Trait("Tier", "Exhaustive")]
     [InlineData("sqlite")]
     [InlineData("postgres")]
     public async Task Interrupted_migration_of_the_first_format_changes_nothing_and_can_be_repeated(string provider)
@@ -198,7 +197,6 @@ public sealed partial class StoredFormatTests : IDisposable
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Node_of_the_first_version_stops_the_migration_and_cannot_vote_after_it()
     {
         var database = await RestoreAsync(1, "postgres");

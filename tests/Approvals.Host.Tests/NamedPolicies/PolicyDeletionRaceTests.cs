@@ -11,7 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Host.Tests.NamedPolicies;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PolicyDeletionRaceTests
 {
     private static readonly Caller Operator = new(Principal.User("root@company.com"), [], Roles.Operator);

@@ -3,6 +3,5 @@ using Approvals.Host.Tests.Support.Services;
 namespace Approvals.Host.Tests.Notifications;
 
 [Collection(WithPostgresServices.Name)]
-[Trait("Tier", "Exhaustive")]
-[Trait("Gate", "Excluded")]
+[Trait("Tier", "Release")]
 public sealed class PostgresNotificationTests(PostgresServices services) : NotificationTests(services);

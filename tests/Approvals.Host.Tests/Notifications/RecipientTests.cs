@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Notifications;
 
 /// <summary>The people who should hear of an event do, and nobody else.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class RecipientTests
 {
     private static readonly string Root = LocalSite.Operator;

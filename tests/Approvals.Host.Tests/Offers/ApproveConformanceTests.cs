@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Offers;
 
 /// <summary>Every place with an Approve button offers it only where it shows everything.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed partial class ApproveConformanceTests(ApprovePlaces places) : IClassFixture<ApprovePlaces>
 {
     private const string RequestPage = "the request's own page, which always offers Approve";
@@ -54,8 +54,6 @@ public sealed partial class ApproveConformanceTests(ApprovePlaces places) : ICla
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
-    [Trait("Kind", "Property")]
     public Task Approve_is_offered_only_where_every_leaf_is_shown() => Rounds.RunAsync(async first =>
     {
         var outcomes = new HashSet<(string Place, bool OffersApprove)>();

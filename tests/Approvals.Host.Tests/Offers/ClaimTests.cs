@@ -159,9 +159,8 @@ public abstract class ClaimTests(string provider) : IAsyncLifetime
     }
 }
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class SqliteClaimTests() : ClaimTests("sqlite");
 
-[Trait("Tier", "Exhaustive")]
-[Trait("Gate", "Excluded")]
+[Trait("Tier", "Release")]
 public sealed class PostgresClaimTests() : ClaimTests("postgres");

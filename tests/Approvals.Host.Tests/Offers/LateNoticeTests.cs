@@ -4,7 +4,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Offers;
 
 /// <summary>A notice that appears while a page is open holds the approval once.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class LateNoticeTests
 {
     private static readonly string Job = Tokens.Create("job@example.com", ["requester"], []);

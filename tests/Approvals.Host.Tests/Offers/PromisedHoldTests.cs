@@ -3,7 +3,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Offers;
 
 /// <summary>No place casts a vote under the promise of a hold that has ended. Each test freezes a dedicated server.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PromisedHoldTests : IAsyncLifetime
 {
     private const string RequestPage = "request page";

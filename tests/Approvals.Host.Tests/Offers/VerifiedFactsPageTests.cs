@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Offers;
 
 /// <summary>The verified facts of a real workload token, in every place where a request is listed or can be decided.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class VerifiedFactsPageTests(ApprovePlaces places) : IClassFixture<ApprovePlaces>
 {
     private const string Heading = "Verified by GitHub Actions";

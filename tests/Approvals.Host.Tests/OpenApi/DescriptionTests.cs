@@ -111,7 +111,7 @@ public sealed class DescriptionTests(ApiHost host) : IClassFixture<ApiHost>
             .TryGetProperty(contentType, out _).ShouldBeTrue();
 
     [Theory]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [InlineData("commands")]
     [InlineData("reads")]
     public async Task OpenApi_document_describes_status_headers_and_body_of_every_recorded_answer(string golden)
@@ -129,7 +129,7 @@ public sealed class DescriptionTests(ApiHost host) : IClassFixture<ApiHost>
     }
 
     [Theory]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [InlineData("/api/preferences", "put", "413")]
     [InlineData("/api/preferences", "put", "415")]
     [InlineData("/api/preferences", "get", "403")]

@@ -5,7 +5,6 @@ using Approvals.Storage;
 namespace Approvals.Host.Tests.OpenApi;
 
 /// <summary>Lints the OpenAPI document with Redocly, because client generators reject a document that breaks the specification.</summary>
-[Trait("Tier", "Lint")]
 public sealed class OpenApiLintTests
 {
     [Fact]

@@ -8,7 +8,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.OpenApi;
 
 /// <summary>Compares the OpenAPI document with the running service: the responses of every operation must match their schemas.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ResponseSchemaTests(SqliteServices services) : IClassFixture<SqliteServices>, IAsyncLifetime
 {
     /// <summary>Signals all sessions first and then waits for them together, because pg_terminate_backend would wait 100 ms for each one.</summary>

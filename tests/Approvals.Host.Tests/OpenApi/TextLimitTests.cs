@@ -13,7 +13,7 @@ public sealed partial class TextLimitTests
     private static readonly string LongText = "/" + new string('x', 10_000);
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task OpenApi_document_has_the_length_of_every_text_that_the_service_limits()
     {
         await using var service = new Service("sqlite", null);

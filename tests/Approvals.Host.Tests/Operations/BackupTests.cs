@@ -10,7 +10,7 @@ using Npgsql;
 namespace Approvals.Host.Tests.Operations;
 
 /// <summary>Runs the database commands of the manual under load, and checks that every acknowledged write survives.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed partial class BackupTests : IDisposable
 {
     private static readonly string[] Pages = ["backup.md", "restore.md", "upgrade.md"];

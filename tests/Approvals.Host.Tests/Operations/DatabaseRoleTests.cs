@@ -9,7 +9,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Operations;
 
 /// <summary>Uses a dedicated PostgreSQL server, because roles and their memberships apply to all of its databases.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class DatabaseRoleTests : IAsyncLifetime
 {
     private const string Safe = "ok: no other role can write or read secrets, except superusers";

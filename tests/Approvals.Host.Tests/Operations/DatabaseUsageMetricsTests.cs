@@ -9,7 +9,7 @@ using Microsoft.Extensions.Hosting;
 namespace Approvals.Host.Tests.Operations;
 
 [Collection(TelemetryCollection.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class DatabaseUsageMetricsTests
 {
     private const string Size = "approvals_database_size_bytes";

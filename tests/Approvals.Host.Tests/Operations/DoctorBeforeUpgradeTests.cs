@@ -16,7 +16,7 @@ using Npgsql;
 namespace Approvals.Host.Tests.Operations;
 
 /// <summary>Runs <c>doctor</c> on the databases that released versions have stored.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class DoctorBeforeUpgradeTests : IDisposable
 {
     private const string TwoStages = "{'rules':[{'from':['user:ann']}]},{'rules':[{'from':['user:bob']}]}";

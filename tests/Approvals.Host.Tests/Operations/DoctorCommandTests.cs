@@ -19,7 +19,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Host.Tests.Operations;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class DoctorCommandTests : IAsyncLifetime
 {
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-doctor-").FullName;
@@ -54,7 +54,7 @@ public sealed class DoctorCommandTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Mail_server_is_checked_and_gets_an_email_only_on_request()
     {
         using var mail = await MailServer.StartAsync();
@@ -141,7 +141,7 @@ public sealed class DoctorCommandTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Mail_server_that_refuses_the_name_of_the_service_is_reported()
     {
         using var postfix = await PostfixServer.StartAsync();

@@ -12,7 +12,7 @@ namespace Approvals.Host.Tests.Operations;
 /// <summary>
 /// Upgrades a published database from version 0.1.0, and follows the steps for subscribers in <c>docs/operate/logical-replication.md</c>.
 /// </summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class LogicalReplicationTests
 {
     private const string Content = """

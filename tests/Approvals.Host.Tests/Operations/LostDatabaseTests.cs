@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Operations;
 
 /// <summary>A SQLite database that has lost its data never becomes a new installation unnoticed.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class LostDatabaseTests : IDisposable
 {
     private const string Remedy = "restore a backup with 'db restore FILE'";

@@ -16,7 +16,7 @@ using Npgsql;
 namespace Approvals.Host.Tests.Operations;
 
 [Collection(TelemetryCollection.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed partial class MetricsTests(MetricsTests.Node node) : IClassFixture<MetricsTests.Node>
 {
     private static readonly User Ci = User.Of("ci", ["requester"]);

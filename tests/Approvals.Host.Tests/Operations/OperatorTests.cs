@@ -5,7 +5,7 @@ using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Operations;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class OperatorTests(OperatorTests.RunningService running) : IClassFixture<OperatorTests.RunningService>
 {
     private static readonly User Operator = User.Of("op@example.com", ["operator"]);

@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Operations;
 
 /// <summary>Version 0.6.0 stored the replacement of an approver as a delegation, which that approver could revoke.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class OutdatedStateTests : IDisposable
 {
     private const string ForgetReplacement = "state = json_remove(state, '$.delegations[0].replacedBy')";

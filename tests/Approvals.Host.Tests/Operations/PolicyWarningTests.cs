@@ -9,7 +9,7 @@ using Approvals.Host.Tests.Support.Services;
 namespace Approvals.Host.Tests.Operations;
 
 /// <summary>The warnings about named policies, in <c>doctor</c> and on the policy page.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PolicyWarningTests : IDisposable
 {
     private const string ObjectId = "0f8fad5b-d9cb-469f-a165-70867728950e";

@@ -6,7 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Operations;
 
 /// <summary><c>db migrate --to</c> returns to the previous release, and to no earlier one.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class RollbackTests : IDisposable
 {
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-rollback-").FullName;

@@ -9,7 +9,7 @@ using Npgsql;
 
 namespace Approvals.Host.Tests.Operations;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class SchemaGateTests
 {
     private static readonly User Ann = User.Approver("ann@example.com");

@@ -7,7 +7,7 @@ using Microsoft.Data.Sqlite;
 
 namespace Approvals.Host.Tests.Operations;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class SqliteAuditCommandTests : AuditCommandTests
 {
     protected override string WithoutTriggers =>

@@ -6,7 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Operations;
 
 /// <summary>Starts the service in its own process with a wrong configuration, and checks what the operator sees.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class StartTests : IDisposable
 {
     private readonly string directory = Directory.CreateTempSubdirectory("approvals-start-").FullName;

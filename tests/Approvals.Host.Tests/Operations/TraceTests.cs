@@ -12,7 +12,7 @@ namespace Approvals.Host.Tests.Operations;
 
 /// <summary>Two nodes on one database, and a job that sends its trace with each request.</summary>
 [Collection(TelemetryCollection.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class TraceTests(TraceTests.TwoNodes nodes) : IClassFixture<TraceTests.TwoNodes>
 {
     private const string Job = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01";

@@ -12,7 +12,7 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 namespace Approvals.Host.Tests.Operations;
 
 /// <summary>What a browser gets while the database is being prepared, or is unavailable.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed partial class UnavailablePageTests
 {
     private const string Secret = "db.internal.example.com";

@@ -7,7 +7,7 @@ using Microsoft.Data.Sqlite;
 
 namespace Approvals.Host.Tests.Operations;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class UpgradeTests : IDisposable
 {
     private static readonly User Ann = User.Of("ann@example.com", ["approver"]);

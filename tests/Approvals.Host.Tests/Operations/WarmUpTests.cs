@@ -66,7 +66,7 @@ public sealed class WarmUpTests
     }
 
     [Theory]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [InlineData("RateLimits:PermitsPerMinute", "1")]
     [InlineData("AllowedHosts", "approvals.example.com")]
     [InlineData("PublicUrl", "https://approvals.example.com/")]

@@ -36,7 +36,7 @@ public sealed class AbsenceTests
     }
 
     [MatrixTheory(CiCases = 1)]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Pending_request_follows_a_corrected_delegate_and_returns_with_the_user(string provider)
     {
@@ -69,7 +69,7 @@ public sealed class AbsenceTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Delegation_of_an_absent_member_ends_when_the_member_leaves_the_group()
     {
         await using var site = await LocalSite.StartAsync("sqlite");
@@ -87,7 +87,7 @@ public sealed class AbsenceTests
     }
 
     [MatrixTheory(CiCases = 1)]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Deactivation_names_the_policies_that_it_breaks_and_cancels_own_requests(string provider)
     {
@@ -111,7 +111,7 @@ public sealed class AbsenceTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Shortage_banner_and_replacement_are_worded_correctly()
     {
         await using var site = await LocalSite.StartAsync("sqlite");
@@ -131,7 +131,7 @@ public sealed class AbsenceTests
     }
 
     [Theory]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [InlineData("a@example.com, b@example.com")]
     [InlineData("a@example.com b@example.com")]
     [InlineData("Ann Lee <a@example.com>")]

@@ -5,7 +5,7 @@ namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>Templates, samples and requesters in the editor for a new policy. No test saves its draft.</summary>
 [Collection(WithBrowserTestHost.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class NewPolicyTests(SharedBrowserTestHost shared)
 {
     private const string Editor = "/new-policy";

@@ -4,7 +4,7 @@ namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>Changes that reach a policy from elsewhere while it is open in the editor.</summary>
 [Collection(WithBrowserTestHost.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PolicyEditorConflictTests(SharedBrowserTestHost shared)
 {
     [Fact]

@@ -4,7 +4,7 @@ namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>Examples, escalation, command lists and saving in the policy form.</summary>
 [Collection(WithBrowserTestHost.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PolicyEditorExampleTests(SharedBrowserTestHost shared)
 {
     private const string Stages = """

@@ -4,7 +4,7 @@ namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>Stages, conditions and form fields in the policy editor.</summary>
 [Collection(WithBrowserTestHost.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PolicyEditorFormTests(SharedBrowserTestHost shared)
 {
     private const string Support = "{'name':'Support','rules':[{'from':['group:support']}]}";

@@ -5,7 +5,7 @@ namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>Which stages, form fields and options the editor opens.</summary>
 [Collection(WithBrowserTestHost.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed partial class PolicyEditorLineTests(SharedBrowserTestHost shared)
 {
     private const string Policy = "'description':'Refunds','form':[{'name':'amount','type':'number'},{'name':'why'}],'stages':["

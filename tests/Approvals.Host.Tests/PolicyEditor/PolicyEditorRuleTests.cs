@@ -4,7 +4,7 @@ namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>Lookups, fallbacks, alternatives and stage times in the policy editor.</summary>
 [Collection(WithBrowserTestHost.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PolicyEditorRuleTests(SharedBrowserTestHost shared)
 {
     [Fact]

@@ -4,7 +4,7 @@ namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>Try it in the policy editor.</summary>
 [Collection(WithBrowserTestHost.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PolicyEditorTrialTests(SharedBrowserTestHost shared)
 {
     private const string Refunds = """

@@ -8,7 +8,7 @@ using Approvals.Web.PolicyEditor;
 namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>Saving a policy in the editor without an edit keeps its rules and its version.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class UnchangedPolicyTests
 {
     private const string Api = "/api/policies/unchanged";

@@ -4,7 +4,7 @@ using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Preferences;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class AwayBannerTests
 {
     private const string End = "/settings/absence/end";

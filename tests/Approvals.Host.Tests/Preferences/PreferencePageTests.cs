@@ -10,7 +10,7 @@ namespace Approvals.Host.Tests.Preferences;
 
 /// <summary>Preferences: the API and the form save every field and return it unchanged.</summary>
 [Collection(WithBrowserTestHost.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PreferencePageTests(SharedBrowserTestHost shared)
 {
     private static readonly string[] Channels = ["slack", "email", "in-app", "webhook"];
@@ -20,8 +20,6 @@ public sealed class PreferencePageTests(SharedBrowserTestHost shared)
     private readonly BrowserTestHost site = shared.Site;
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
-    [Trait("Kind", "Property")]
     public async Task Preferences_from_the_API_are_returned_unchanged_also_after_the_form_is_saved()
     {
         using var ann = await site.SignedInAsync("ann-rounds@company.com");

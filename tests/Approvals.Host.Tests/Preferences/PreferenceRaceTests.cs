@@ -7,7 +7,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Preferences;
 
 /// <summary>Two tabs save the settings at the same moment.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PreferenceRaceTests
 {
     private const string OtherZone = "Asia/Kathmandu";

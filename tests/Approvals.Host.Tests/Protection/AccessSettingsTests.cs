@@ -4,7 +4,7 @@ using Xunit.Abstractions;
 
 namespace Approvals.Host.Tests.Protection;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class AccessSettingsTests(ITestOutputHelper output)
 {
     private const string Entries =

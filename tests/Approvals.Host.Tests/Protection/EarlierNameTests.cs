@@ -15,7 +15,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Protection;
 
 /// <summary>A name that an earlier version stored keeps working, although it is refused as a new name.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class EarlierNameTests
 {
     private const string Address = "/api/policies/old";

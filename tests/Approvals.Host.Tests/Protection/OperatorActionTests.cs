@@ -38,7 +38,7 @@ public sealed class OperatorActionTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Every_change_is_logged_and_only_protected_ones_pass_the_check_before_they_change_anything()
     {
         var check = new TrialCalls();
@@ -71,7 +71,7 @@ public sealed class OperatorActionTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Old_session_must_sign_in_again_for_every_protected_action_and_for_no_other()
     {
         await using var site = new LocalSite(BrowserTestHost.StartIn(

@@ -5,7 +5,7 @@ using Approvals.Host.Tests.TwoPerson;
 namespace Approvals.Host.Tests.Protection;
 
 /// <summary>An API key is never taken for the server.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ServerNameTests
 {
     private const string ConfiguredKey = "ak_0123456789abcdef0123456789abcdef01234567";

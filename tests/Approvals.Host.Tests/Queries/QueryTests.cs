@@ -260,7 +260,7 @@ public sealed class QueryTests : IDisposable
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task History_as_CSV_contains_every_page_and_no_formula()
     {
         for (var i = 0; i < 201; i++)

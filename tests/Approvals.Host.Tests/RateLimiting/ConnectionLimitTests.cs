@@ -6,7 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.RateLimiting;
 
 /// <summary>How many connections one address may have open.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ConnectionLimitTests
 {
     private static readonly IPAddress Other = IPAddress.Parse("127.0.0.2");

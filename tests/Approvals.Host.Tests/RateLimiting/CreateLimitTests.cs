@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.RateLimiting;
 
 /// <summary>The limit of creates for each requester, which all nodes share.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class CreateLimitTests
 {
     private const int Most = 5;

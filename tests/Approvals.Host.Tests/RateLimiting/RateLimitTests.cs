@@ -3,7 +3,7 @@ using Approvals.Host.Tests.Support.Browsers;
 
 namespace Approvals.Host.Tests.RateLimiting;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class RateLimitTests
 {
     [Fact]

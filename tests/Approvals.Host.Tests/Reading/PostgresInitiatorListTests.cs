@@ -3,5 +3,5 @@ using Approvals.Host.Tests.Support.Services;
 namespace Approvals.Host.Tests.Reading;
 
 [Collection(WithPostgresServices.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresInitiatorListTests(PostgresServices services) : InitiatorListTests(services);

@@ -4,7 +4,7 @@ using Microsoft.Data.Sqlite;
 namespace Approvals.Host.Tests.Reading;
 
 /// <summary>One approval whose state this version cannot read. Every list shows that it exists, and shows the others as usual.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class UnreadableTests : IAsyncLifetime
 {
     private const string Explanation = "This server version cannot read this request";

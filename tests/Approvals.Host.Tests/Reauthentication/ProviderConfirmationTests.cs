@@ -4,7 +4,7 @@ using Approvals.Host.Tests.Support.Browsers;
 namespace Approvals.Host.Tests.Reauthentication;
 
 /// <summary>Signing in again at a real OpenID provider, where the user signed in an hour ago.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class ProviderConfirmationTests
 {
     private const string First = "/sign-in/provider";

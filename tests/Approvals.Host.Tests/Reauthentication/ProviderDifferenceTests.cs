@@ -11,7 +11,7 @@ namespace Approvals.Host.Tests.Reauthentication;
 /// Signing in again at providers that ignore a parameter or omit <c>auth_time</c>. <see cref="ProviderConfirmationTests"/> covers a
 /// certified provider.
 /// </summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ProviderDifferenceTests
 {
     private const string Again = "/sign-in/again/provider?returnUrl=%2Fhistory";

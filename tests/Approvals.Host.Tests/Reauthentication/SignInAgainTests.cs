@@ -6,7 +6,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 namespace Approvals.Host.Tests.Reauthentication;
 
 /// <summary>A form that needs a recent sign-in asks for one, and then completes with what was typed.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class SignInAgainTests
 {
     private const string Ann = "ann@example.com";

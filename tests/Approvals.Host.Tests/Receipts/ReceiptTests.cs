@@ -43,7 +43,6 @@ public abstract class ReceiptTests(SharedServices services, Jose jose) : IClassF
     }
 
     [Fact]
-    [Trait("Kind", "Property")]
     public async Task Receipt_with_one_changed_character_is_invalid()
     {
         var (receipt, keySet) = (await ReceiptAsync(services.One, (await DecidedAsync()).Id), await KeySetAsync(services.One));

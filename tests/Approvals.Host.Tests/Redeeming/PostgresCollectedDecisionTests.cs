@@ -3,5 +3,5 @@ using Approvals.Host.Tests.Support.Services;
 namespace Approvals.Host.Tests.Redeeming;
 
 [Collection(WithPostgresServices.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresCollectedDecisionTests(PostgresServices services) : CollectedDecisionTests(services);

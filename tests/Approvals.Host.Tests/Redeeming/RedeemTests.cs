@@ -8,7 +8,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Redeeming;
 
 /// <summary>The exchange of approvals for tokens, on two nodes.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class RedeemTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemTests.Nodes>
 {
     private const string Issuer = "https://approvals.company.com/gate";

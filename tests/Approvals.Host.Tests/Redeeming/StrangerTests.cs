@@ -3,7 +3,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Redeeming;
 
 /// <summary>Programs of others open a path for a token of an approved run. Apache has the settings of the manual.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class StrangerTests(TrustedIssuer issuer) : IClassFixture<TrustedIssuer>
 {
     [Theory]

@@ -9,7 +9,6 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Reference;
 
 /// <summary>Generates the tables in <c>docs/reference/api.md</c> from the OpenAPI document and the error codes.</summary>
-[Trait("Tier", "Lint")]
 public sealed class ApiReferenceTests
 {
     private static readonly Dictionary<ErrorKind, string> Remedies = new()

@@ -8,7 +8,6 @@ using Approvals.Web.Setup;
 namespace Approvals.Host.Tests.Reference;
 
 /// <summary>The manual prints the jobs of Get started. Run with UPDATE_GOLDEN=1 to regenerate the pages.</summary>
-[Trait("Tier", "Lint")]
 public sealed class CiJobPageTests
 {
     private const string Url = "https://approvals.example.com";

@@ -15,7 +15,6 @@ using Microsoft.Extensions.Options;
 namespace Approvals.Host.Tests.Reference;
 
 /// <summary>Generates the tables in <c>docs/reference/api.md</c> from the constants that enforce the limits.</summary>
-[Trait("Tier", "Lint")]
 public sealed class LimitsReferenceTests
 {
     private static readonly Type[] Types =

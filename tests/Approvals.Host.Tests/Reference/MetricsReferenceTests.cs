@@ -10,7 +10,6 @@ namespace Approvals.Host.Tests.Reference;
 /// PostgreSQL.
 /// <see cref="MetricsTests"/> compares the whole page, including the labels, with a running server.
 /// </summary>
-[Trait("Tier", "Lint")]
 public sealed partial class MetricsReferenceTests
 {
     /// <summary>Instruments do not declare their labels.</summary>

@@ -54,7 +54,6 @@ public sealed partial class OpenApiCompletenessTests(SqliteServices services) : 
     }
 
     [Fact]
-    [Trait("Tier", "Lint")]
     public async Task Links_lead_to_headings_of_the_manual()
     {
         var links = LinkTarget().Matches(Schemas.ToJsonString()).Select(link => new Uri(services.One.Client.BaseAddress!, link.Value));

@@ -15,7 +15,6 @@ namespace Approvals.Host.Tests.Reference;
 /// Generates the tables in <c>docs/reference/requests.md</c> and <c>docs/reference/policy-fields.md</c> from the types that a request and a
 /// policy are read into. A field or operator without a description fails.
 /// </summary>
-[Trait("Tier", "Lint")]
 public sealed class RequestsReferenceTests
 {
     private static readonly IReadOnlyDictionary<string, SchemaDescription> Descriptions = SchemaDescription.ReadAll();

@@ -10,7 +10,6 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Reference;
 
 /// <summary>Checks <see cref="SettingCatalog"/> against the settings that the server reads, and generates <c>docs/reference/settings.md</c> from it.</summary>
-[Trait("Tier", "Lint")]
 public sealed class SettingsReferenceTests
 {
     private static readonly List<SettingDescription> Described = [.. SettingCatalog.Tables.Values.SelectMany(table => table)];

@@ -7,7 +7,6 @@ using Approvals.Host.Tests.Deploy;
 namespace Approvals.Host.Tests.Reference;
 
 /// <summary>Renaming a property of <see cref="MessageModel"/> renames its variable, which would break custom templates.</summary>
-[Trait("Tier", "Lint")]
 public sealed partial class TemplateReferenceTests
 {
     [Fact]

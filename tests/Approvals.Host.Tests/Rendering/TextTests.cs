@@ -8,7 +8,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Rendering;
 
 /// <summary>Texts that users enter. The API refuses them or stores them, and every page marks the hidden characters in them.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed partial class TextTests(TextTests.SharedService shared) : IClassFixture<TextTests.SharedService>
 {
     private static readonly User Ann = User.Of("ann@example.com", ["approver"], "Security Team");

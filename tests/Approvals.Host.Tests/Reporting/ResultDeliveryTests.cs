@@ -7,7 +7,7 @@ using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Reporting;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ResultDeliveryTests
 {
     private static readonly User Ci = User.Of("ci@example.com", ["requester"]);

@@ -14,7 +14,7 @@ using Npgsql;
 
 namespace Approvals.Host.Tests.Restores;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class DatabaseAdviceTests : IDisposable
 {
     private readonly string folder = Directory.CreateTempSubdirectory("approvals-advice-").FullName;
@@ -116,7 +116,6 @@ public sealed class DatabaseAdviceTests : IDisposable
         Settings.Read(("Approvals:DefaultTimeout", "30")).OtherWarnings().ShouldHaveSingleItem().ShouldContain("30 ms");
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Misspelled_database_and_missing_privilege_name_their_remedy()
     {
         var database = await Testing.SharedPostgres.CreateDatabaseAsync();

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging;
 namespace Approvals.Host.Tests.Restores;
 
 /// <summary>After a restore without the previous database, nothing from before it starts anything by itself.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class IncompleteRestoreTests : IDisposable
 {
     private static readonly string Root = LocalSite.Operator;

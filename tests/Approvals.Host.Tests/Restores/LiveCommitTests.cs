@@ -6,7 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Restores;
 
 /// <summary>Commit 1 is live in the backup, and commit 3 is deployed afterward. Commit 2 must not replace it automatically.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class LiveCommitTests
 {
     private static readonly string Root = LocalSite.Operator;

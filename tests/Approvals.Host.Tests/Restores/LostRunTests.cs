@@ -4,7 +4,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Restores;
 
 /// <summary>A restore keeps the starts of a concurrency group, even if the backup lacks their requests.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class LostRunTests
 {
     private static readonly string Root = LocalSite.Operator;
@@ -35,7 +35,6 @@ public sealed class LostRunTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Restore_carries_over_a_change_of_the_environment_even_while_a_later_run_holds_its_group()
     {
         await using var server = new RestoredSite("sqlite");

@@ -11,7 +11,7 @@ public sealed class RestartTests
     [Theory]
     [InlineData("sqlite")]
     [InlineData("postgres")]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Restart_of_the_only_node_in_the_last_minute_prevents_approval_by_timeout(string provider)
     {
         await using var server = new RestoredSite(provider);

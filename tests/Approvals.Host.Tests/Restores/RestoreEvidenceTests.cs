@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Restores;
 
 /// <summary>A restore is complete only if the previous database continues the backup.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class RestoreEvidenceTests
 {
     private const string Incomplete = "The restore is incomplete.";

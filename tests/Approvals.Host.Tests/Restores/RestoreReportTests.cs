@@ -4,7 +4,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Restores;
 
 /// <summary>A restore reports what it has carried over, and what the operator must repeat.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class RestoreReportTests
 {
     private static readonly string Root = LocalSite.Operator;

@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Restores;
 
 /// <summary>A restore never brings back something that was forbidden or used.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class RestoreTests
 {
     private static readonly string Root = LocalSite.Operator;
@@ -101,7 +101,6 @@ public sealed class RestoreTests
     }
 
     [Theory]
-    [Trait("Tier", "Exhaustive")]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Postgres_restore_without_a_carry_over_prevents_approval_by_timeout(bool carriesOver)

@@ -5,7 +5,7 @@ using Npgsql;
 namespace Approvals.Host.Tests.Restores;
 
 /// <summary>No node starts on a database that was copied or replaced, until the operator says whether its successor was used.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class RetirementTests
 {
     private const string BothCommands = "(?s)db reactivate --successor unused.*db reactivate --successor used";

@@ -10,7 +10,7 @@ namespace Approvals.Host.Tests.Review;
 /// <summary>
 /// How the page, the panel and the embedded card show the context of an approval, and its changes since the last approved request of the same workflow and job.
 /// </summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed partial class ContextTests(ContextTests.SharedService service) : IClassFixture<ContextTests.SharedService>
 {
     private static readonly string Ci = Tokens.Create("ci@company.com", ["requester"], []);

@@ -3,7 +3,7 @@ using Approvals.Host.Tests.Support.Browsers;
 
 namespace Approvals.Host.Tests.Review;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class VotingDeadlinePageTests
 {
     private const string Address = "/approvals/new";

@@ -6,7 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Routing;
 
 /// <summary>Conditions on claims through the API, with the tokens of a local issuer.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ClaimRoutingTests(ClaimRoutingTests.Site site) : IClassFixture<ClaimRoutingTests.Site>
 {
     private const string Preview = "/api/approvals/preview";

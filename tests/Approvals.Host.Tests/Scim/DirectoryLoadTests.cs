@@ -14,7 +14,7 @@ public sealed class DirectoryLoadTests
     private const string Ann = "ann@example.com";
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Votes_on_the_other_node_follow_while_the_directory_is_written()
     {
         await using var slack = await FakeSlack.StartAsync();
@@ -25,7 +25,7 @@ public sealed class DirectoryLoadTests
     }
 
     [Fact]
-    [Trait("Tier", "Soak")]
+    [Trait("Tier", "Release")]
     public async Task Votes_follow_while_five_thousand_people_in_two_hundred_groups_are_written()
     {
         await using var slack = await FakeSlack.StartAsync();

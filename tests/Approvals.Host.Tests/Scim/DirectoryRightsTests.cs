@@ -10,7 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Scim;
 
 /// <summary>What the company's directory says decides on every node and through every channel. Each test has its own people and groups.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class DirectoryRightsTests : IClassFixture<DirectoryRightsTests.TwoNodes>
 {
     private static readonly User Ci = User.Of("ci@example.com", ["requester"]);

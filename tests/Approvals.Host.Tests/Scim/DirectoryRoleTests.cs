@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Scim;
 
 /// <summary>When a directory group grants the approver role, the API, Slack and email links give the same answer.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class DirectoryRoleTests
 {
     private const string Name = "ann@example.com";

@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Scim;
 
 /// <summary>A policy binds the members of a group, whether the token or the directory reports the membership. Each test has its own user and group.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class GroupBindingTests(GroupBindingTests.Node node) : IClassFixture<GroupBindingTests.Node>
 {
     private static readonly User Root = User.Of("root@example.com", ["operator"]);

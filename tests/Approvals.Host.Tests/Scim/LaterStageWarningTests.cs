@@ -8,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Scim;
 
 /// <summary>The only database administrator is also in the team that approves the first stage.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class LaterStageWarningTests
 {
     private const string Dana = "dana@example.com";

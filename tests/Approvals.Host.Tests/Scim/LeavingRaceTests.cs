@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Scim;
 
 /// <summary>Somebody leaves or returns while another change of their user is under way.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class LeavingRaceTests
 {
     private const string Ann = "ann@example.com";

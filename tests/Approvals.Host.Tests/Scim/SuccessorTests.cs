@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Scim;
 
 /// <summary>Tokens and the directory name people in different ways and in any order. Nobody becomes two by that, and no two become one. Each test has its own people.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public abstract class SuccessorTests(SuccessorTests.Company company)
 {
     private static readonly User Ci = Named("ci", "requester");
@@ -290,8 +290,7 @@ public abstract class SuccessorTests(SuccessorTests.Company company)
         public sealed class Fixture() : Company("sqlite");
     }
 
-    [Trait("Tier", "Exhaustive")]
-    [Trait("Gate", "Excluded")]
+    [Trait("Tier", "Release")]
     public sealed class OnPostgres(OnPostgres.Fixture company) : SuccessorTests(company), IClassFixture<OnPostgres.Fixture>
     {
         public sealed class Fixture() : Company("postgres");

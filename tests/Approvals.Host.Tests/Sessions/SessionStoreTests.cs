@@ -12,11 +12,10 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Sessions;
 
 /// <summary>Sessions in the database: on every node, after a restart, and for the people whose sessions they are.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class SessionStoreTests
 {
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Session_works_on_every_node_and_after_a_restart()
     {
         var database = await PreparedDatabase.OnPostgresAsync();

@@ -8,7 +8,7 @@ namespace Approvals.Host.Tests.Sessions;
 
 /// <summary>The session cookie: its attributes, its lifetime and the requests that may use it.</summary>
 [Collection(WithBrowserTestHost.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class SessionTests(SharedBrowserTestHost shared)
 {
     private readonly BrowserTestHost site = shared.Site;

@@ -78,7 +78,7 @@ public sealed class DevSignInTests(SharedBrowserTestHost shared)
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task SignIn_with_a_name_is_refused_in_production()
     {
         await using var own = BrowserTestHost.StartIn("Production");

@@ -4,7 +4,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.SignIn;
 
 /// <summary>A person in 300 groups, whose names do not fit into a header, behind the proxies as they are delivered.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class HundredsOfGroupsTests
 {
     private static readonly string[] Groups = [.. Enumerable.Range(0, 300).Select(number => $"Department {number:000} of the whole company and its subsidiaries")];

@@ -13,7 +13,7 @@ namespace Approvals.Host.Tests.SignIn;
 /// Sign-in at a real OpenID Connect provider, which the OpenID Foundation has certified. Tests that change its accounts or the clock have a service of their
 /// own, and one that stops the provider has its own of both.
 /// </summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class OidcSignInTests(OidcSignInTests.SharedSite shared) : IClassFixture<OidcSignInTests.SharedSite>, IDisposable
 {
     private static readonly object Accounts = new { Ann = new { email = "ann@company.com", roles = new[] { "approver", "auditor" }, groups = new[] { "security" } } };

@@ -5,7 +5,7 @@ using Approvals.Host.Tests.Support.Browsers;
 namespace Approvals.Host.Tests.SignIn;
 
 /// <summary>Sessions while the OpenID provider fails or sends unusable claims. <see cref="OidcSignInTests"/> covers a correct provider.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ProviderFaultTests(ProviderFaultTests.Site site) : IClassFixture<ProviderFaultTests.Site>, IDisposable
 {
     private const string Inbox = "/api/approvals/pending";

@@ -8,7 +8,7 @@ namespace Approvals.Host.Tests.SignIn;
 /// The recipes of docs/operate/sso.md as they stand there, at a provider that sends the claims of the real ones. Only the address and the
 /// client are those of the test.
 /// </summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class SignInRecipeTests(SignInRecipeTests.SharedProvider shared) : IClassFixture<SignInRecipeTests.SharedProvider>
 {
     private const string Key = "ak_of_the_tests_of_sign_in";

@@ -14,7 +14,7 @@ using Microsoft.Extensions.Options;
 
 namespace Approvals.Host.Tests.Signing;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class SigningKeysTests : IDisposable
 {
     private readonly ManualTime time = new();

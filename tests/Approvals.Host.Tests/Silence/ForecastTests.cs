@@ -12,7 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Silence;
 
 /// <summary>What pages and messages say about a request that approves on timeout, before and after its deadline.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed partial class ForecastTests
 {
     private const string Ann = "ann@example.com";

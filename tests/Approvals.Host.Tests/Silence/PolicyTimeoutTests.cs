@@ -7,7 +7,7 @@ using Approvals.Host.Tests.Support.Services;
 namespace Approvals.Host.Tests.Silence;
 
 /// <summary>The policy review and <c>doctor</c> name a policy whose timeout cannot approve today.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PolicyTimeoutTests : IDisposable
 {
     private const string Warning = "The timeout cannot approve today";

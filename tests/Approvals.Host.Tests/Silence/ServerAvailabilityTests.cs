@@ -10,7 +10,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Approvals.Host.Tests.Silence;
 
 /// <summary>Plays one node with a manual clock against the stored instant of a real database.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ServerAvailabilityTests : IAsyncLifetime
 {
     private readonly string folder = Directory.CreateTempSubdirectory("approvals-availability-").FullName;

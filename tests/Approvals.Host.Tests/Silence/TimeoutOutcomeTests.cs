@@ -34,7 +34,7 @@ public sealed class TimeoutOutcomeTests
     }
 
     [MatrixTheory(CiCases = 1)]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Stage_after_a_silent_one_gets_its_full_time_and_the_cause_stays_timeout(string provider)
     {
@@ -62,7 +62,7 @@ public sealed class TimeoutOutcomeTests
     }
 
     [MatrixTheory(CiCases = 1)]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Only_a_member_who_was_present_throughout_counts(string provider)
     {
@@ -83,7 +83,7 @@ public sealed class TimeoutOutcomeTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Large_group_is_read_past_its_members_who_cannot_vote()
     {
         await using var site = await LocalSite.StartAsync("sqlite");
@@ -98,7 +98,7 @@ public sealed class TimeoutOutcomeTests
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Erased_person_is_not_a_name_that_was_never_known()
     {
         await using var site = await LocalSite.StartAsync("sqlite");
@@ -113,7 +113,7 @@ public sealed class TimeoutOutcomeTests
     }
 
     [Theory]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [InlineData(false, "approved")]
     [InlineData(true, "rejected")]
     public async Task Shared_destination_stands_for_its_group_unless_the_server_manages_groups(bool hasLocalGroup, string outcome)

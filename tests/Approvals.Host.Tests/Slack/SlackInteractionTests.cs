@@ -135,7 +135,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Clicked_message_is_replaced_while_Slack_limits_updates()
     {
         await using var limited = await FakeSlack.StartAsync();
@@ -180,7 +180,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Slack_button_works_right_after_PostgreSQL_has_ended_all_sessions()
     {
         var database = await PreparedDatabase.OnPostgresAsync();
@@ -349,7 +349,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Slack_app_of_a_whole_organisation_takes_votes_of_the_members_of_its_workspaces()
     {
         slack = workspace.Organisation;
@@ -445,7 +445,7 @@ public sealed class SlackInteractionTests : IClassFixture<SlackInteractionTests.
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Slack_vote_for_a_group_is_refused_after_MembershipTrust_has_passed()
     {
         await using var brief = new Service("sqlite", null, [.. Workspace.SettingsFor(slack), ("Auth:MembershipTrust", "1ms")]);

@@ -4,7 +4,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Starting;
 
 /// <summary>SQLite takes its time from the server, so a test can set the database's clock back.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class OrderClockTests
 {
     private static readonly object Always = new { path = "", op = "exists" };

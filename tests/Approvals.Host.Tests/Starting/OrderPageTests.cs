@@ -5,7 +5,7 @@ using Approvals.Host.Tests.Support.Browsers;
 namespace Approvals.Host.Tests.Starting;
 
 /// <summary>The order of starts and the end of a hold on the pages, without JavaScript.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class OrderPageTests : IAsyncLifetime
 {
     private const long Hour = 3_600_000;

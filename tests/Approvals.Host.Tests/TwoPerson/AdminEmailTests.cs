@@ -6,7 +6,7 @@ using static Approvals.Host.Tests.TwoPerson.AdminSite;
 namespace Approvals.Host.Tests.TwoPerson;
 
 /// <summary>This class has its own server, because an approver who receives many requests gets a digest instead.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class AdminEmailTests(AdminSite admin) : IClassFixture<AdminSite>
 {
     [Fact]

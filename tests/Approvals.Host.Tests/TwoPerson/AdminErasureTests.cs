@@ -7,7 +7,7 @@ using static Approvals.Host.Tests.TwoPerson.AdminSite;
 namespace Approvals.Host.Tests.TwoPerson;
 
 /// <summary>Administration requests quote requests and people, so an erasure must reach them too.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class AdminErasureTests(AdminSite admin) : IClassFixture<AdminSite>
 {
     private static readonly string Ci = Tokens.Create("ci", ["requester"], []);

@@ -31,7 +31,7 @@ public sealed class AdminSettingsTests
             .ShouldBe(Settings.Read((Approvers, "group:ops,user:ann")).Approvals.Admin.Digest);
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Small_installation_is_warned_about_and_an_expired_approval_leads_to_a_new_request()
     {
         var options = new TwoPersonOptions { Approvers = [Principal.User("omar@example.com")], ValidFor = TimeSpan.FromMilliseconds(1) };

@@ -5,7 +5,7 @@ using static Approvals.Host.Tests.TwoPerson.AdminSite;
 namespace Approvals.Host.Tests.TwoPerson;
 
 /// <summary>A change that was proposed on a page is applied as soon as it is approved.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class AutomaticApplyTests(AdminSite admin) : IClassFixture<AdminSite>
 {
     private const string Applied = "This change was applied";

@@ -5,7 +5,7 @@ using static Approvals.Host.Tests.TwoPerson.AdminSite;
 namespace Approvals.Host.Tests.TwoPerson;
 
 /// <summary>The server cancels a deactivated user's requests within a second. Here it does not, so that a vote comes first.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class DeactivatedProposerTests : IAsyncLifetime
 {
     private readonly AdminSite admin = new()

@@ -10,7 +10,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.TwoPerson;
 
 /// <summary>A deactivation needs no approval, so it must neither approve anything nor go unnoticed.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class DeactivationTests
 {
     private const string Admins = "user:olga@example.com,user:sam@example.com";

@@ -5,7 +5,7 @@ using static Approvals.Host.Tests.TwoPerson.AdminSite;
 namespace Approvals.Host.Tests.TwoPerson;
 
 /// <summary>Changes that are proposed with a token of <c>approvals login</c>. Each test has its own server and clock.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PersonalSignInTests : IAsyncLifetime
 {
     private const string Ida = "ida@example.com";

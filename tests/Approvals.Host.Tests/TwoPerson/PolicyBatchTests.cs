@@ -6,7 +6,7 @@ using static Approvals.Host.Tests.TwoPerson.AdminSite;
 
 namespace Approvals.Host.Tests.TwoPerson;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PolicyBatchTests(AdminSite admin) : IClassFixture<AdminSite>
 {
     [Fact]

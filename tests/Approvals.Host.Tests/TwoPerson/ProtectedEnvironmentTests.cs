@@ -4,7 +4,7 @@ using static Approvals.Host.Tests.TwoPerson.AdminSite;
 
 namespace Approvals.Host.Tests.TwoPerson;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ProtectedEnvironmentTests(AdminSite admin) : IClassFixture<AdminSite>
 {
     private static readonly string Ci = Tokens.Create("ci", ["requester"], []);

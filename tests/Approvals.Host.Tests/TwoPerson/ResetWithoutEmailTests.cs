@@ -5,7 +5,7 @@ using static Approvals.Host.Tests.TwoPerson.AdminSite;
 namespace Approvals.Host.Tests.TwoPerson;
 
 /// <summary>Under two-person administration, the Reset page offers a replacement only if links cannot be emailed.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ResetWithoutEmailTests
 {
     private static readonly string[] Roles = ["operator", "approver"];

@@ -6,7 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.TwoPerson;
 
 /// <summary>A sign-out needs no approval, so it must not change who decides.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class SignOutTests
 {
     private static readonly string Rita = Tokens.Create("rita@example.com", ["requester"], []);

@@ -64,7 +64,7 @@ public sealed class TwoPersonTests(AdminSite admin) : IClassFixture<AdminSite>
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Operator_cannot_join_a_group_until_another_person_approves()
     {
         using var jo = await admin.JoinAsync("jo@example.com");
@@ -100,7 +100,7 @@ public sealed class TwoPersonTests(AdminSite admin) : IClassFixture<AdminSite>
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Operator_cannot_create_a_key_to_override_with_and_a_key_needs_one_more_approval()
     {
         var run = await AskAsync(Testing.Tokens.Create("ci", ["requester"], []));

@@ -10,14 +10,13 @@ namespace Approvals.Host.Tests.Voting;
 /// the decision. <c>Actors.Tests/Voting/LastVoteTests</c> has thousands of such races, without HTTP and with clocks that it sets.
 /// </summary>
 [Collection(WithPostgresServices.Name)]
-[Trait("Kind", "Property")]
 public sealed class LastVoteTests(PostgresServices nodes, ITestOutputHelper output)
 {
     private static readonly User Requester = User.Of("ci@example.com", ["requester", "auditor"]);
     private static readonly User Ann = User.Approver("ann@example.com");
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Vote_and_timeout_at_the_same_time_cause_one_decision_that_every_client_receives()
     {
         Service[] services = [nodes.One, nodes.Two];

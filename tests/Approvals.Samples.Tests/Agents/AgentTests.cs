@@ -9,8 +9,7 @@ namespace Approvals.Samples.Tests.Agents;
 
 /// <summary>An agent with the official MCP client, over both transports, and the real service.</summary>
 [Collection(LiveServiceCollection.Name)]
-[Trait("Tier", "System")]
-[Trait("Gate", "CI")]
+[Trait("Tier", "CI")]
 public sealed class AgentTests(LiveService service, SharedAgents agents) : IClassFixture<SharedAgents>
 {
     private static readonly Dictionary<string, object?> Transfer = new(StringComparer.Ordinal)

@@ -8,7 +8,7 @@ namespace Approvals.Samples.Tests.Agents;
 
 /// <summary>Agents with the official SDKs write files through the proxy, where people allow many writes with one vote.</summary>
 [Collection(LiveServiceCollection.Name)]
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class AllowedCallsTests(LiveService service) : IDisposable
 {
     private const string Policy = "agent-files";

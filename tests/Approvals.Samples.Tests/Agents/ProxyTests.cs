@@ -14,8 +14,7 @@ namespace Approvals.Samples.Tests.Agents;
 
 /// <summary>The proxy in front of the reference server of the MCP project, which has every feature of the protocol.</summary>
 [Collection(LiveServiceCollection.Name)]
-[Trait("Tier", "System")]
-[Trait("Gate", "CI")]
+[Trait("Tier", "CI")]
 public sealed class ProxyTests(LiveService service, SharedAgents agents) : IClassFixture<SharedAgents>
 {
     private static readonly string Server = Path.Combine(LiveService.Root, "tests/npm/node_modules/@modelcontextprotocol/server-everything/dist/index.js");

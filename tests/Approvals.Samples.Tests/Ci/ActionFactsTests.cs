@@ -7,7 +7,7 @@ namespace Approvals.Samples.Tests.Ci;
 
 /// <summary>The facts, context and files that the GitHub action and the Jenkins sample send.</summary>
 [Collection(LiveServiceCollection.Name)]
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class ActionFactsTests(LiveService service) : IDisposable
 {
     private const string Sql = "-- Größe \"new\" C:\\tmp\r\n\tDROP TABLE orders;\f\u001b\n\n";

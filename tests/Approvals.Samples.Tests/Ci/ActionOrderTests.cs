@@ -5,8 +5,7 @@ namespace Approvals.Samples.Tests.Ci;
 
 /// <summary>Runs of the GitHub action in one concurrency group.</summary>
 [Collection(LiveServiceCollection.Name)]
-[Trait("Tier", "System")]
-[Trait("Gate", "CI")]
+[Trait("Tier", "CI")]
 public sealed class ActionOrderTests(LiveService service) : IAsyncLifetime
 {
     private readonly string group = Guid.NewGuid().ToString("N");

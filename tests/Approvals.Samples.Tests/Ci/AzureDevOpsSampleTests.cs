@@ -6,7 +6,7 @@ namespace Approvals.Samples.Tests.Ci;
 
 /// <summary>The Azure Pipelines sample, against the real service and a fake of Azure's callback endpoint.</summary>
 [Collection(LiveServiceCollection.Name)]
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class AzureDevOpsSampleTests(LiveService service)
 {
     private readonly int port = Ports.Free();

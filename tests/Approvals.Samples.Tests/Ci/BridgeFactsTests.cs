@@ -8,7 +8,7 @@ namespace Approvals.Samples.Tests.Ci;
 
 /// <summary>The facts, context and files of the samples that wait without a runner.</summary>
 [Collection(LiveServiceCollection.Name)]
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class BridgeFactsTests(LiveService service)
 {
     private const string Sql = "DROP TABLE größe;\n";

@@ -9,7 +9,7 @@ using Microsoft.AspNetCore.Http;
 namespace Approvals.Samples.Tests.Ci;
 
 /// <summary>The GitHub action and the GitLab job with ID tokens instead of an API key.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class CiTokenTests(WorkloadService server) : IClassFixture<WorkloadService>, IAsyncLifetime
 {
     private const string RequestToken = "the-request-token-of-the-job";

@@ -4,7 +4,7 @@ using Approvals.Testing;
 namespace Approvals.Samples.Tests.Ci;
 
 /// <summary>The CI samples on a runner that has no CLI. Each test has its own server, to which it adds the file.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class CliDownloadTests : IAsyncLifetime
 {
     private readonly LiveService service = new() { HostAssembly = TestedPrograms.UnpackagedServer };

@@ -6,7 +6,7 @@ namespace Approvals.Samples.Tests.Ci;
 
 /// <summary>The GitLab sample, against the real service and a fake of GitLab's API.</summary>
 [Collection(LiveServiceCollection.Name)]
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class GitLabSampleTests(LiveService service)
 {
     private readonly string project = $"acme/{Guid.NewGuid():N}";

@@ -7,7 +7,7 @@ namespace Approvals.Samples.Tests.Clients;
 /// The commands and the first program of <c>docs/integrate/client.md</c>, as somebody follows them who has never built the client.
 /// </summary>
 [Collection(LiveServiceCollection.Name)]
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class ClientInstallationTests(LiveService service)
 {
     [Fact]

@@ -10,7 +10,7 @@ using Microsoft.AspNetCore.Http;
 namespace Approvals.Samples.Tests.Clients;
 
 /// <summary>Every client against the real server, with tokens that expire within seconds. The clients of a test run concurrently.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class ClientTokenExpiryTests(WorkloadService workloads) : IClassFixture<WorkloadService>, IAsyncLifetime
 {
     private const string TokenFile = "APPROVALS_TOKEN_FILE";

@@ -5,7 +5,7 @@ namespace Approvals.Samples.Tests.Clients;
 
 /// <summary>Compiles the examples of the .NET client's README as they are printed, and runs them outside the checkout.</summary>
 [Collection(LiveServiceCollection.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class DotNetReadmeTests(LiveService service)
 {
     private const string Readme = "src/Approvals.Client/README.md";
@@ -56,7 +56,7 @@ public sealed class DotNetReadmeTests(LiveService service)
     public Task Unit_tests_pass_with_a_fake_client() => RunUnitTestsAsync(Examples[^1]);
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Examples_of_the_previous_release_still_run()
     {
         await using var git = Sample.Start(service, "git", ["show", $"{ReleasedServer.PreviousCommit}:{Readme}"]);

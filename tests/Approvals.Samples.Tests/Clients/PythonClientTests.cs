@@ -10,7 +10,7 @@ public sealed class PythonClientTests(LiveService service)
     private static readonly string Client = Path.Combine(LiveService.Root, "clients/python");
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Tests_of_the_package_pass()
     {
         await service.PutClientAllowancePolicyAsync();
@@ -18,17 +18,17 @@ public sealed class PythonClientTests(LiveService service)
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public Task Client_works_with_the_previous_server() =>
         LiveService.WithReleasedAsync(ReleasedServer.Previous, server => RunTestsAsync(server, "tests.test_start", "tests.test_source"));
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public Task Client_refuses_an_older_server() =>
         LiveService.WithReleasedAsync(ReleasedServer.Of("0.6.0"), server => RunTestsAsync(server, "tests.old_server"));
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Package_can_be_installed_and_used_as_its_page_says()
     {
         var folder = Directory.CreateTempSubdirectory("approvals-python-").FullName;

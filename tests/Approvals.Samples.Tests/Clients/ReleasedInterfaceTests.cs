@@ -8,7 +8,7 @@ namespace Approvals.Samples.Tests.Clients;
 
 /// <summary>A fake that implements only the abstract members of the previous release's <see cref="IApprovalsClient"/>.</summary>
 [Collection(LiveServiceCollection.Name)]
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class ReleasedInterfaceTests(LiveService service)
 {
     private const string Program = """

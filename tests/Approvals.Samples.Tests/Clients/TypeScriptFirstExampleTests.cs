@@ -5,7 +5,7 @@ namespace Approvals.Samples.Tests.Clients;
 
 /// <summary>The first example of the TypeScript README, unchanged, outside the checkout and with the packed package.</summary>
 [Collection(LiveServiceCollection.Name)]
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class TypeScriptFirstExampleTests(LiveService service) : IDisposable
 {
     private const string Action = "deploying";

@@ -17,30 +17,30 @@ public sealed class TypeScriptPackageTests(LiveService service)
     private static readonly string[] Feedback = ["changes.test.js", "ai-sdk.test.js", "langgraph.test.js"];
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public Task Approval_check_passes_its_own_tests() => RunTestsAsync(["tests/check.test.js"]);
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public Task Package_passes_its_own_tests() =>
         RunTestsAsync(Directory.GetFiles(Path.Combine(TypeScriptPackage.Folder, "tests"), "*.test.js")
             .Where(file => Path.GetFileName(file) is not (AgentRestarts or Network))
             .Where(file => !Feedback.Contains(Path.GetFileName(file))));
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public Task Feedback_reaches_programs_and_models() => RunTestsAsync(Feedback.Select(file => "tests/" + file));
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public Task Agents_resume_after_they_were_killed() => RunTestsAsync(["tests/" + AgentRestarts]);
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public Task Proxies_and_private_certificates_work_as_documented() => RunTestsAsync(["tests/" + Network]);
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Client_works_with_the_previous_server()
     {
         await TypeScriptPackage.BuiltAsync();
@@ -49,7 +49,7 @@ public sealed class TypeScriptPackageTests(LiveService service)
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Client_refuses_an_older_server()
     {
         await TypeScriptPackage.BuiltAsync();

@@ -8,7 +8,7 @@ namespace Approvals.Samples.Tests.Clients;
 /// looks for packages in the folders above a file.
 /// </summary>
 [Collection(LiveServiceCollection.Name)]
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class TypeScriptSampleTests(LiveService service)
 {
     private static readonly string Packages = TypeScriptPackage.Folder;

@@ -2,35 +2,25 @@ namespace Approvals.Samples.Tests.Conformance;
 
 /// <summary>Every consumer plays every scenario against one real server.</summary>
 [Collection(ConformanceCollection.Name)]
+[Trait("Tier", "CI")]
 public sealed class ConformanceTests(ConformanceServer server)
 {
-    public static TheoryData<string> FastConsumers => ClassNames(consumer => !consumer.IsSystemTier);
-
-    public static TheoryData<string> SystemConsumers => ClassNames(consumer => consumer.IsSystemTier && !consumer.NeedsEngine);
+    public static TheoryData<string> Consumers => ClassNames(consumer => !consumer.NeedsEngine);
 
     public static TheoryData<string> EngineConsumers => ClassNames(consumer => consumer.NeedsEngine);
 
     public static TheoryData<string> ResumingConsumers => ClassNames(consumer => consumer.Resumes);
 
     [Theory]
-    [Trait("Tier", "Exhaustive")]
-    [MemberData(nameof(FastConsumers))]
+    [MemberData(nameof(Consumers))]
     public Task Consumer_acts_only_while_its_approval_holds(string consumer) => VerifyAsync(consumer);
 
     [Theory]
-    [Trait("Tier", "System")]
-    [Trait("Gate", "CI")]
-    [MemberData(nameof(SystemConsumers))]
-    public Task System_tier_consumer_acts_only_while_its_approval_holds(string consumer) => VerifyAsync(consumer);
-
-    [Theory]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     [MemberData(nameof(EngineConsumers))]
     public Task Consumer_in_an_engine_acts_only_while_its_approval_holds(string consumer) => VerifyAsync(consumer);
 
     [Theory]
-    [Trait("Tier", "System")]
-    [Trait("Gate", "CI")]
     [MemberData(nameof(ResumingConsumers))]
     public async Task Restart_before_the_approval_or_its_collection_acts_once_with_one_request(string className)
     {

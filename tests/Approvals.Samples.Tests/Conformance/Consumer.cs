@@ -9,9 +9,6 @@ internal abstract class Consumer
     /// <summary>The sample folders and exported adapters that this consumer exercises, named as in README.md.</summary>
     public virtual IReadOnlyList<string> Covers => [];
 
-    /// <summary>Whether the consumer needs system packages or many seconds.</summary>
-    public virtual bool IsSystemTier => NeedsEngine;
-
     /// <summary>Whether the consumer needs a third-party workflow engine. CI runs all other consumers.</summary>
     public virtual bool NeedsEngine => false;
 

@@ -4,7 +4,7 @@ namespace Approvals.Samples.Tests.Conformance;
 
 /// <summary>Runs the first example of each client's documentation, exactly as it is printed.</summary>
 [Collection(ConformanceCollection.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class FirstExampleTests(ConformanceServer server)
 {
     private const string DotNetPage = "src/Approvals.Client/README.md";

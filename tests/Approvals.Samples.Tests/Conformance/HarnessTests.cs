@@ -5,7 +5,7 @@ namespace Approvals.Samples.Tests.Conformance;
 
 /// <summary>Plants faults in a correct consumer, to show that the scenarios find them.</summary>
 [Collection(ConformanceCollection.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class HarnessTests(ConformanceServer server)
 {
     public enum Fault

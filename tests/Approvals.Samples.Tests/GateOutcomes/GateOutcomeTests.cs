@@ -6,7 +6,7 @@ namespace Approvals.Samples.Tests.GateOutcomes;
 
 /// <summary>The gates of all languages behave as <c>docs/reference/gate-outcomes.md</c> says.</summary>
 [Collection(ConformanceCollection.Name)]
-[Trait("Tier", "System")]
+[Trait("Tier", "CI")]
 public sealed class GateOutcomeTests(ConformanceServer server)
 {
     private const string RunLink = "https://gitlab.example.com/shop/-/pipelines/7";
@@ -14,7 +14,6 @@ public sealed class GateOutcomeTests(ConformanceServer server)
     private static string ReleaseFolder => Path.GetDirectoryName(ReleasedServer.Previous)!;
 
     [Theory]
-    [Trait("Gate", "CI")]
     [InlineData(GateProgram.Cli)]
     [InlineData(GateProgram.DotNet)]
     [InlineData(GateProgram.Python)]
@@ -32,6 +31,7 @@ public sealed class GateOutcomeTests(ConformanceServer server)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Python_resumes_a_request_of_the_previous_release()
     {
         var package = Path.Combine(ReleaseFolder, "python");
@@ -40,6 +40,7 @@ public sealed class GateOutcomeTests(ConformanceServer server)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task TypeScript_resumes_a_request_of_the_previous_release()
     {
         var source = Path.Combine(ReleaseFolder, "typescript");

@@ -56,8 +56,7 @@ public sealed class GitComparisonTests(LiveService service)
         """;
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
-    [Trait("Kind", "Property")]
+    [Trait("Tier", "CI")]
     public async Task Every_client_sends_the_relations_counts_and_commits_that_Git_reports()
     {
         await TypeScriptPackage.BuiltAsync();

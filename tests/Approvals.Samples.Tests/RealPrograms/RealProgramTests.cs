@@ -8,7 +8,7 @@ namespace Approvals.Samples.Tests.RealPrograms;
 /// Runs the Python tests in this folder. Each file starts a real program and the service in a network namespace that has only loopback. A PID namespace
 /// ensures that no server outlives its tests.
 /// </summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class RealProgramTests
 {
     [Theory]

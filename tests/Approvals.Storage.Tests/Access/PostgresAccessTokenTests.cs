@@ -2,7 +2,7 @@ using Approvals.Storage.Tests.Support;
 
 namespace Approvals.Storage.Tests.Access;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresAccessTokenTests : AccessTokenContract
 {
     protected override async Task<Database> NewDatabaseAsync() => await PostgresDatabaseOf.EmptyAsync();

@@ -2,7 +2,7 @@ using Approvals.Storage.Tests.Support;
 
 namespace Approvals.Storage.Tests.Access;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresMembershipReaderTests : MembershipContract
 {
     protected override async Task<Database> NewDatabaseAsync() => await PostgresDatabaseOf.EmptyAsync();

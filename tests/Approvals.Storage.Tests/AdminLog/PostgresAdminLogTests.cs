@@ -6,11 +6,11 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.AdminLog;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresAdminLogTests : AdminLogContract
 {
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task A_node_that_hangs_while_it_holds_the_lock_loses_it()
     {
         var database = Services.GetRequiredService<SqlDatabase>();

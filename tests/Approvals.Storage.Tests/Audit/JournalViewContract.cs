@@ -41,7 +41,7 @@ public abstract class JournalViewContract : JournalContract
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Erasure_committed_while_a_page_is_read_is_not_a_fault()
     {
         var decided = await ApplyAsync(await CommentedAsync(), Some.Cancel());

@@ -3,7 +3,7 @@ using Approvals.Storage.Tests.Support;
 
 namespace Approvals.Storage.Tests.Audit;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresJournalViewTests : JournalViewContract
 {
     protected override string WithoutGuards => "SET session_replication_role = replica; ALTER TABLE approval_audit_log ALTER position DROP IDENTITY IF EXISTS; ";

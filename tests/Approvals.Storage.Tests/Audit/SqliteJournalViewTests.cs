@@ -5,7 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Audit;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class SqliteJournalViewTests : JournalViewContract
 {
     protected override string WithoutGuards => "DROP TRIGGER IF EXISTS approval_audit_log_append_only; ";

@@ -11,7 +11,6 @@ namespace Approvals.Storage.Tests.Audit;
 /// Changes a journal at random in every way in which somebody could who may write to the database: with the triggers off, and also with all hashes
 /// computed anew and the approvals adapted to them.
 /// </summary>
-[Trait("Kind", "Property")]
 public sealed class TamperingTests
 {
     private const int Approvals = 25;
@@ -21,7 +20,7 @@ public sealed class TamperingTests
     private readonly Random random = new(Seed);
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Every_tampering_is_found_and_located()
     {
         var original = Original();

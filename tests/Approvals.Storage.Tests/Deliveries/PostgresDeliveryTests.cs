@@ -2,7 +2,7 @@ using Approvals.Storage.Tests.Support;
 
 namespace Approvals.Storage.Tests.Deliveries;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresDeliveryTests : DeliveryContract
 {
     protected override async Task<Database> NewDatabaseAsync() => await PostgresDatabaseOf.EmptyAsync();

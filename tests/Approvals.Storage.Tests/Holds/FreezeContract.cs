@@ -140,7 +140,7 @@ public abstract class FreezeContract : CommandContract
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Lift_finds_a_deployment_behind_more_hook_calls_than_it_reads()
     {
         await CreateAsync(Automatic);
@@ -265,7 +265,7 @@ public abstract class FreezeContract : CommandContract
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Rebuild_restores_the_row_of_a_ready_request()
     {
         var freeze = await Store.FreezeAllAsync();

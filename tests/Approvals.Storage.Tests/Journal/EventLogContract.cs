@@ -114,7 +114,7 @@ public abstract class EventLogContract : JournalContract
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Chains_are_read_whole_and_in_order_whatever_the_size_of_a_page()
     {
         var approvals = new List<Approval>();

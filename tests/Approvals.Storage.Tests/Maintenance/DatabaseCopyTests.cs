@@ -11,7 +11,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Approvals.Storage.Tests.Maintenance;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class DatabaseCopyTests : IAsyncLifetime
 {
     private readonly SqliteFile source = new();
@@ -131,7 +131,6 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Copied_journal_goes_on_after_its_last_position()
     {
         await CopyAsync(source, target);
@@ -143,7 +142,6 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Copy_refuses_a_target_with_rows_and_a_source_in_use()
     {
         await using (await source.OpenAsync())
@@ -159,7 +157,6 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
     public async Task Copy_that_fails_leaves_the_target_empty()
     {
         await source.QueryAsync("INSERT INTO user_preferences VALUES ('user:eve', '{}', 1, NULL); UPDATE api_keys SET id = 'none'");

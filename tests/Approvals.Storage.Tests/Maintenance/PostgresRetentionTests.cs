@@ -2,7 +2,7 @@ using Approvals.Storage.Tests.Support;
 
 namespace Approvals.Storage.Tests.Maintenance;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresRetentionTests : RetentionContract
 {
     protected override string Old => "now() - interval '100 days'";

@@ -4,7 +4,7 @@ using Npgsql;
 
 namespace Approvals.Storage.Tests.Maintenance;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresStateRebuildTests : StateRebuildContract
 {
     [Theory]

@@ -24,7 +24,7 @@ public abstract class ReadModelContract : SeededDatabase
     ];
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Check_finds_each_damage_and_the_rebuild_restores_every_row()
     {
         var differences = new List<ReadModelDifference>();

@@ -58,7 +58,7 @@ public abstract class RetentionContract : JournalContract
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Retention_deletes_each_notification_once_if_several_nodes_run_it()
     {
         for (var i = 0; i < 3; i++)
@@ -93,7 +93,6 @@ public abstract class RetentionContract : JournalContract
     }
 
     [Fact]
-    [Trait("Kind", "Property")]
     public async Task Retention_keeps_people_who_are_seen_while_it_runs()
     {
         for (var round = 1; round <= Rounds.Of(20); round++)

@@ -4,7 +4,6 @@ using Approvals.Testing;
 namespace Approvals.Storage.Tests.Migrations;
 
 /// <summary>Generates <c>docs/reference/compatibility.md</c> from the losses that the undo scripts declare.</summary>
-[Trait("Tier", "Lint")]
 public sealed class MigrationsReferenceTests
 {
     [Fact]

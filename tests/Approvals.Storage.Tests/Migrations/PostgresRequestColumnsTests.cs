@@ -147,7 +147,7 @@ public sealed class PostgresRequestColumnsTests : RequestColumnsContract
             GRANT ALL ON SCHEMA public TO {role};
             GRANT ALL ON ALL TABLES IN SCHEMA public TO {role}
             """);
-        // The role connects to the server's own port, because the system tier's PgBouncer knows only one user.
+        // The role connects to the server's own port, because the release tier's PgBouncer knows only one user.
         var port = (await Database.QueryAsync("SHOW port"))[0][0];
         return $"{ConnectionString};Port={port};Username={role};Password=secret";
     }

@@ -12,7 +12,7 @@ using Npgsql;
 
 namespace Approvals.Storage.Tests.Migrations;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresUpgradeTests : JournalContract
 {
     private const string Publish = "CREATE PUBLICATION everything FOR ALL TABLES";

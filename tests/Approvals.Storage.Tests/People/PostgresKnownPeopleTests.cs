@@ -2,7 +2,7 @@ using Approvals.Storage.Tests.Support;
 
 namespace Approvals.Storage.Tests.People;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresKnownPeopleTests : KnownPeopleContract
 {
     protected override string TwoHoursEarlier => "seen_at - interval '2 hours'";

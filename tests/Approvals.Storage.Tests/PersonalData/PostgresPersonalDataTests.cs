@@ -6,7 +6,7 @@ using Npgsql;
 
 namespace Approvals.Storage.Tests.PersonalData;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresPersonalDataTests : PersonalDataContract
 {
     protected override string Old => "now() - interval '100 days'";

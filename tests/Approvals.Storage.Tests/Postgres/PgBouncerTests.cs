@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Postgres;
 
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class PgBouncerTests
 {
     [Fact]

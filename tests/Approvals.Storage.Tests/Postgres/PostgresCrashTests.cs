@@ -7,8 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Storage.Tests.Postgres;
 
 /// <summary>Acknowledged commits survive a stop and a crash of the server.</summary>
-[Trait("Tier", "System")]
-[Trait("Gate", "CI")]
+[Trait("Tier", "CI")]
 public sealed class PostgresCrashTests(PostgresFixture own) : IClassFixture<PostgresFixture>
 {
     [Fact]

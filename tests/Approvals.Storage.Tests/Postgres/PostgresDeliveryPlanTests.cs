@@ -8,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Postgres;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresDeliveryPlanTests
 {
     private const int Waiting = 2_000;

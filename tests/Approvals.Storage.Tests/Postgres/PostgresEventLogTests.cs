@@ -9,7 +9,7 @@ namespace Approvals.Storage.Tests.Postgres;
 /// <summary>
 /// The event log while other transactions run: late, long and rolled back ones. Also rows with transaction ids of another database cluster.
 /// </summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresEventLogTests : EventLogContract
 {
     private const string Row = "INSERT INTO approval_audit_log (approval_id, version, at, type, record, prev_hash, hash) VALUES (gen_random_uuid(), 1, now(), 'requested', '{}', '', '')";

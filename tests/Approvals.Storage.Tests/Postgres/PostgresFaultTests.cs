@@ -8,7 +8,7 @@ using Microsoft.Extensions.Time.Testing;
 namespace Approvals.Storage.Tests.Postgres;
 
 /// <summary>Commits that the server cuts off or refuses.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresFaultTests : JournalContract
 {
     private string ConnectionString => ((PostgresDatabaseOf)Database).ConnectionString;

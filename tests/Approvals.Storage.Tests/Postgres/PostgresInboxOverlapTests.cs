@@ -11,13 +11,12 @@ using Npgsql;
 
 namespace Approvals.Storage.Tests.Postgres;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresInboxOverlapTests
 {
     private const int ApprovalCount = 100;
 
     [Fact]
-    [Trait("Kind", "Property")]
     public async Task Notifications_that_are_read_and_resolved_at_the_same_time_never_deadlock()
     {
         await using var database = await PostgresDatabaseOf.NewAsync();

@@ -7,7 +7,7 @@ using Approvals.Testing;
 namespace Approvals.Storage.Tests.Postgres;
 
 /// <summary>Locks that other sessions hold for longer than the standard time limits.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class PostgresLockTests : JournalContract
 {
     private string ConnectionString => ((PostgresDatabaseOf)Database).ConnectionString;

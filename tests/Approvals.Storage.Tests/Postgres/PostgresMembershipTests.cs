@@ -5,7 +5,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Storage.Tests.Postgres;
 
 /// <summary>The table in which nodes agree on one cluster, and on the nodes that stay in it when they remove each other.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresMembershipTests : IAsyncLifetime
 {
     private static readonly TimeSpan NodeTimeout = TimeSpan.FromMinutes(5);

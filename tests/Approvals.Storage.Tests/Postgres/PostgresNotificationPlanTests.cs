@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Postgres;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresNotificationPlanTests
 {
     /// <summary>Notifications for a group, of which five are not resolved, and a member who has read all the others, and who votes much.</summary>

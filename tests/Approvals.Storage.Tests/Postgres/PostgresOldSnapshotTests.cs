@@ -9,7 +9,7 @@ using Npgsql;
 
 namespace Approvals.Storage.Tests.Postgres;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresOldSnapshotTests
 {
     private const int Rows = 5_000;

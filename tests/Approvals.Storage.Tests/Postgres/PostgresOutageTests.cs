@@ -13,7 +13,7 @@ using Npgsql;
 namespace Approvals.Storage.Tests.Postgres;
 
 /// <summary>Calls fail while the database is unavailable, and succeed again when it is back.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "CI")]
 public sealed class PostgresOutageTests(PostgresFixture fixture) : IClassFixture<PostgresFixture>, IAsyncLifetime
 {
     private PostgresDatabaseOf database = null!;
@@ -39,6 +39,7 @@ public sealed class PostgresOutageTests(PostgresFixture fixture) : IClassFixture
     public async Task DisposeAsync() => await database.DisposeAsync();
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Call_without_a_time_limit_begins_an_outage_only_on_a_running_node(bool isRunning)
@@ -60,6 +61,7 @@ public sealed class PostgresOutageTests(PostgresFixture fixture) : IClassFixture
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Hanging_server_fails_calls_after_a_timeout_then_at_once_and_works_again_when_it_continues()
     {
         var pids = await BackendsAsync();
@@ -81,6 +83,7 @@ public sealed class PostgresOutageTests(PostgresFixture fixture) : IClassFixture
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Stopped_server_fails_calls_at_once_and_works_again_after_its_start()
     {
         await Server.StopAsync();
@@ -90,6 +93,7 @@ public sealed class PostgresOutageTests(PostgresFixture fixture) : IClassFixture
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Read_only_server_still_answers_reads()
     {
         await Server.ConfigureAsync("SET default_transaction_read_only = on");
@@ -122,7 +126,6 @@ public sealed class PostgresOutageTests(PostgresFixture fixture) : IClassFixture
     }
 
     [Fact]
-    [Trait("Gate", "CI")]
     public async Task Writable_host_is_found_among_several_hosts_also_after_a_failover()
     {
         await using var otherServer = await PostgresServer.StartNewAsync();

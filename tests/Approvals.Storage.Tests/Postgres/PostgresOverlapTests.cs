@@ -6,8 +6,7 @@ using Xunit.Abstractions;
 
 namespace Approvals.Storage.Tests.Postgres;
 
-[Trait("Kind", "Property")]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresOverlapTests(ITestOutputHelper output)
 {
     private const int RoundsPerApproval = 20;

@@ -10,11 +10,11 @@ namespace Approvals.Storage.Tests.Postgres;
 /// <summary>
 /// A call without a free connection means overload. A database that does not answer means an outage, and only this opens the breaker.
 /// </summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresOverloadTests
 {
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Read_without_a_free_connection_is_overload_and_leaves_the_breaker_closed()
     {
         var connectionString = await SharedPostgres.CreateDatabaseAsync();

@@ -6,7 +6,7 @@ using Npgsql;
 
 namespace Approvals.Storage.Tests.Postgres;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresRetentionPlanTests : IAsyncLifetime
 {
     private const int Approvals = 5_000;

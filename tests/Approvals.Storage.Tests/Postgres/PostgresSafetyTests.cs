@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Postgres;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresSafetyTests(PostgresFixture fixture) : IClassFixture<PostgresFixture>
 {
     [Theory]

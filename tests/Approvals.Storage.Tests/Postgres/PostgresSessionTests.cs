@@ -11,7 +11,7 @@ using Npgsql;
 namespace Approvals.Storage.Tests.Postgres;
 
 /// <summary>Something ends the sessions of the service while it does nothing. The next call of every pool, and the next commit, must succeed.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresSessionTests(PostgresFixture fixture) : IClassFixture<PostgresFixture>, IAsyncLifetime
 {
     private readonly FakeTimeProvider time = new(TimeProvider.System.GetUtcNow());
@@ -27,7 +27,7 @@ public sealed class PostgresSessionTests(PostgresFixture fixture) : IClassFixtur
     public Task Administrator_who_ends_all_sessions_is_not_noticed() => IsNotNoticedAsync(() => PostgresServer.EndSessionsAsync(database.ConnectionString));
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Time_limit_for_idle_sessions_is_not_noticed()
     {
         await (await database.OpenAsync()).DisposeAsync();
@@ -40,7 +40,7 @@ public sealed class PostgresSessionTests(PostgresFixture fixture) : IClassFixtur
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public Task Restart_of_the_server_is_not_noticed() => IsNotNoticedAsync(async () =>
     {
         await Server.StopAsync();
@@ -48,7 +48,7 @@ public sealed class PostgresSessionTests(PostgresFixture fixture) : IClassFixtur
     });
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public Task Crash_of_the_server_is_not_noticed_after_a_second() => IsNotNoticedAsync(
         async () =>
         {

@@ -13,7 +13,7 @@ using Npgsql;
 namespace Approvals.Storage.Tests.Postgres;
 
 /// <summary>A server, database, role or connection string with defaults of its own does not change what the service does.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresSettingsTests
 {
     /// <summary>Defaults that somebody sets for other programs, and that would each change an answer, fail a statement or lose a commit.</summary>

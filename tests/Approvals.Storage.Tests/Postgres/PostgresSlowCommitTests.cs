@@ -8,8 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Postgres;
 
-[Trait("Tier", "System")]
-[Trait("Gate", "CI")]
+[Trait("Tier", "CI")]
 public sealed class PostgresSlowCommitTests
 {
     private const string Delivery = """

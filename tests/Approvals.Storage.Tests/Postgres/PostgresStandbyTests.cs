@@ -15,7 +15,7 @@ namespace Approvals.Storage.Tests.Postgres;
 /// Every commit waits for a synchronous standby that is away. When such a wait is cancelled, as the driver does after a timeout, the server reports success
 /// and shows the commit to everybody, and a failover would lose it.
 /// </summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresStandbyTests(PostgresFixture fixture) : IClassFixture<PostgresFixture>, IAsyncLifetime
 {
     private PostgresDatabaseOf database = null!;
@@ -80,7 +80,7 @@ public sealed class PostgresStandbyTests(PostgresFixture fixture) : IClassFixtur
     }
 
     [Fact]
-    [Trait("Tier", "System")]
+    [Trait("Tier", "Release")]
     public async Task Decision_can_be_read_while_the_server_takes_no_writes()
     {
         await using var standby = await fixture.Server.StartStandbyAsync("standby");

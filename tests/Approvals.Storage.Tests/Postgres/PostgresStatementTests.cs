@@ -7,7 +7,7 @@ using Npgsql;
 
 namespace Approvals.Storage.Tests.Postgres;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresStatementTests
 {
     private static readonly DateTimeOffset Now = DateTimeOffset.UnixEpoch.AddYears(56);

@@ -7,7 +7,7 @@ using Npgsql;
 namespace Approvals.Storage.Tests.Postgres;
 
 /// <summary>A database whose default is the order of a language. An update of the operating system, or of ICU, changes that order.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresTextOrderTests : IAsyncLifetime
 {
     private PostgresDatabaseOf database = null!;

@@ -4,7 +4,7 @@ using Approvals.Testing;
 
 namespace Approvals.Storage.Tests.Postgres;
 
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class PostgresTimeLimitTests
 {
     [Theory]

@@ -8,7 +8,7 @@ using Npgsql;
 namespace Approvals.Storage.Tests.Reading;
 
 /// <summary>What was approved for a job before is found by its index, however many requests the workflow has.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ApprovedBeforePlanTests
 {
     /// <summary>A workflow with 20,000 requests. One of a hundred is for production.</summary>

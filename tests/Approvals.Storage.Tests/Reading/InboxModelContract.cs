@@ -20,8 +20,7 @@ public abstract class InboxModelContract : JournalContract
     private readonly Dictionary<Guid, string> headHashes = [];
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
-    [Trait("Kind", "Property")]
+    [Trait("Tier", "CI")]
     public Task Inbox_query_lists_the_same_requests_as_the_model() => Rounds.RunAsync(async seed =>
     {
         var random = new Random(seed);

@@ -24,7 +24,7 @@ public abstract class PageSizeContract : JournalContract
     };
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Pages_of_large_approvals_end_early_and_together_have_every_approval_once()
     {
         var reader = Services.GetRequiredService<IApprovalReader>();

@@ -12,8 +12,7 @@ namespace Approvals.Storage.Tests.Reading;
 public abstract class PagesContract(SeededDatabase seeded, ITestOutputHelper output)
 {
     [Fact]
-    [Trait("Tier", "Exhaustive")]
-    [Trait("Kind", "Property")]
+    [Trait("Tier", "CI")]
     public async Task Earlier_approval_is_the_newest_approved_one_of_the_workflow_and_job_that_the_caller_may_read()
     {
         var earlier = seeded.Services.GetRequiredService<IEarlierApprovals>();

@@ -9,7 +9,7 @@ namespace Approvals.Storage.Tests.Reading;
 
 /// <summary>The SQL functions for users of the database give the same results as the service.</summary>
 [Collection(SeededPostgres.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class PostgresFunctionTests(SeededPostgres seeded)
 {
     [Theory]

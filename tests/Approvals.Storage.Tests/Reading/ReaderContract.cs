@@ -16,8 +16,7 @@ public abstract class ReaderContract(SeededDatabase seeded, ITestOutputHelper ou
     private IEnumerable<Approval> All => seeded.Approvals;
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
-    [Trait("Kind", "Property")]
+    [Trait("Tier", "CI")]
     public async Task Lists_have_exactly_the_approvals_that_a_caller_may_read_or_vote_on()
     {
         var random = RandomApprovals.WithReportedSeed(output);

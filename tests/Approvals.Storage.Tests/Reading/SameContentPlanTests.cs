@@ -7,7 +7,7 @@ using Npgsql;
 namespace Approvals.Storage.Tests.Reading;
 
 /// <summary>Decisions on the same content are found through their own indexes, without reading the history.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class SameContentPlanTests
 {
     private const string Seed = """

@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Storage.Tests.Sqlite;
 
 /// <summary>The program <c>sqlite3</c> 3.37, as on Ubuntu 22.04, works with the file. It has none of the server's functions.</summary>
-[Trait("Tier", "System")]
+[Trait("Tier", "Release")]
 public sealed class OlderSqliteTests : JournalContract
 {
     private const string Statements = """

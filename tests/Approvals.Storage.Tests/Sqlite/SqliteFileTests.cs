@@ -10,7 +10,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Approvals.Storage.Tests.Sqlite;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class SqliteFileTests
 {
     [Fact]

@@ -58,7 +58,7 @@ public abstract class StatisticsContract : JournalContract
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Only_the_largest_workflows_are_listed_when_each_run_has_an_id_of_its_own()
     {
         var now = await NowAsync();

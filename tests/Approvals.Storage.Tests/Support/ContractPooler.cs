@@ -2,7 +2,7 @@ using Approvals.Testing;
 
 namespace Approvals.Storage.Tests.Support;
 
-/// <summary>Sends the contract tests through PgBouncer if <c>APPROVALS_PGBOUNCER</c> is set, as in the system tier.</summary>
+/// <summary>Sends the contract tests through PgBouncer if <c>APPROVALS_PGBOUNCER</c> is set, as in the release tier.</summary>
 internal static class ContractPooler
 {
     private static readonly Lazy<Task<PgBouncer>> Shared = new(StartAsync);

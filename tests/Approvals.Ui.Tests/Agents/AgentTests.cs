@@ -5,6 +5,7 @@ namespace Approvals.Ui.Tests.Agents;
 
 /// <summary>The requests of an agent stand together in the inbox.</summary>
 [Collection(SiteCollection.Name)]
+[Trait("Tier", "Release")]
 public sealed class AgentTests(BrowserTestSite site)
 {
     [Fact]

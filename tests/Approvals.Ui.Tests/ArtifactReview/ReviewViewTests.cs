@@ -6,6 +6,7 @@ namespace Approvals.Ui.Tests.ArtifactReview;
 
 /// <summary>The full-width view of a request's artifacts.</summary>
 [Collection(OnAnotherSite.Name)]
+[Trait("Tier", "Release")]
 public sealed class ReviewViewTests(SqliteTestSite site)
 {
     private const string Rita = "rita@example.com";

@@ -4,6 +4,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Approvals.Ui.Tests.ChangeRequests;
 
 /// <summary>It has its own server, because a policy changes what other requesters see.</summary>
+[Trait("Tier", "Release")]
 public sealed class ChangeRequestTests : IAsyncLifetime
 {
     private const string ButtonHasOneLineAndRoom = """

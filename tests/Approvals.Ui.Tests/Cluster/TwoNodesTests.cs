@@ -22,6 +22,7 @@ public sealed class TwoNodesTests(BrowserTestSite site, ITestOutputHelper output
         """;
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task System_status_of_several_nodes_shows_the_shards()
     {
         await site.SecondAsync();
@@ -32,13 +33,11 @@ public sealed class TwoNodesTests(BrowserTestSite site, ITestOutputHelper output
     }
 
     [Fact]
-    [Trait("Gate", "CI")]
     public Task Vote_on_one_node_is_shown_on_a_page_of_another_node() => ShowVotesAsync("gus@example.com", votes: 3);
 
     [Fact]
-    [Trait("Tier", "Soak")]
-    [Trait("Kind", "Latency")]
-    public async Task Vote_on_one_node_is_shown_on_a_page_of_another_node_every_time() =>
+    [Trait("Tier", "Release")]
+    public async Task Vote_on_one_node_is_shown_on_a_page_of_another_node_with_measured_latency() =>
         new Latencies(await ShowVotesAsync("gustav@example.com", votes: 40)).Print("vote shown on another node", output.WriteLine);
 
     /// <summary>Casts each vote as soon as the page shows the previous one. Returns the time until each vote was shown.</summary>
@@ -63,7 +62,6 @@ public sealed class TwoNodesTests(BrowserTestSite site, ITestOutputHelper output
     }
 
     [Fact]
-    [Trait("Gate", "CI")]
     public async Task Vote_on_the_desk_decides_the_approval_and_notifies_the_requester()
     {
         await using var asks = await Person.SignInAsync(site, "asks@example.com", url: (await site.SecondAsync()).Url);
@@ -100,7 +98,6 @@ public sealed class TwoNodesTests(BrowserTestSite site, ITestOutputHelper output
     }
 
     [Fact]
-    [Trait("Gate", "CI")]
     public async Task New_approval_appears_by_itself_in_an_empty_inbox_and_is_read_out()
     {
         await using var hanna = await Person.SignInAsync(site, "hanna@example.com");
@@ -112,6 +109,7 @@ public sealed class TwoNodesTests(BrowserTestSite site, ITestOutputHelper output
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task New_approval_is_announced_by_a_button_and_does_not_move_the_list()
     {
         await site.AskAsync(new { title = "Was here first", approvers = new[] { "user:amy@example.com" }, timeoutMs = 3_000_000 });
@@ -126,6 +124,7 @@ public sealed class TwoNodesTests(BrowserTestSite site, ITestOutputHelper output
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Vote_of_another_user_does_not_remove_a_typed_comment()
     {
         var id = await site.AskAsync(new { title = "Typing", approvers = new[] { "user:ben@example.com", "user:lea@example.com" }, requireMinApprovers = 2 });

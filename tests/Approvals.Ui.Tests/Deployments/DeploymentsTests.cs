@@ -5,7 +5,6 @@ using static Microsoft.Playwright.Assertions;
 namespace Approvals.Ui.Tests.Deployments;
 
 /// <summary>The overview of deployments in a browser.</summary>
-[Trait("Gate", "CI")]
 public sealed class DeploymentsTests(SqliteTestSite site) : IClassFixture<SqliteTestSite>
 {
     [Fact]

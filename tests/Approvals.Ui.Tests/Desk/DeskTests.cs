@@ -12,7 +12,6 @@ public sealed class DeskTests(BrowserTestSite site)
     private const int Requests = 10;
 
     [Fact]
-    [Trait("Gate", "CI")]
     public async Task Ten_requests_are_decided_with_two_keys_each()
     {
         // The inputs of a routine request have defaults.
@@ -37,6 +36,7 @@ public sealed class DeskTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Ten_requests_are_decided_on_a_phone_with_two_taps_each_after_the_first_was_opened()
     {
         var ids = await AskAsync("user:thea@example.com");
@@ -66,6 +66,7 @@ public sealed class DeskTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Who_goes_to_the_list_before_the_vote_is_answered_stays_there()
     {
         await site.AskAsync(new { title = "Answered late", approvers = new[] { "user:tove@example.com" } });
@@ -85,6 +86,7 @@ public sealed class DeskTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Who_goes_to_the_list_while_the_next_request_loads_stays_there()
     {
         string[] approvers = ["user:tilde@example.com"];
@@ -106,6 +108,7 @@ public sealed class DeskTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Vote_can_be_undone_from_the_next_request_until_the_request_is_decided()
     {
         string[] approvers = ["user:undine@example.com", "user:lea@example.com"];
@@ -127,6 +130,7 @@ public sealed class DeskTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Reading_a_request_clears_its_notification()
     {
         object Body(string title, long timeoutMs) => new { title, approvers = new[] { "user:resi@example.com" }, notifyChannels = new[] { "in-app" }, timeoutMs };
@@ -143,6 +147,7 @@ public sealed class DeskTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Queue_groups_requests_by_deadline_and_names_the_most_important_fact()
     {
         string[] approvers = ["user:quin@example.com"];
@@ -155,6 +160,7 @@ public sealed class DeskTests(BrowserTestSite site)
     }
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData(1280, 800)]
     [InlineData(640, 400)]
     public async Task Half_of_the_height_is_left_to_read_also_when_the_page_is_zoomed_to_200_percent(int width, int height)
@@ -174,6 +180,7 @@ public sealed class DeskTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Nothing_moves_while_the_desk_loads_and_while_a_question_is_asked()
     {
         await AskAsync("user:cleo.still@example.com");

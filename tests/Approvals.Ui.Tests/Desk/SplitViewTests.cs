@@ -6,6 +6,7 @@ namespace Approvals.Ui.Tests.Desk;
 
 /// <summary>A request without the inbox beside it: the list is collapsed, or the request was opened from another list.</summary>
 [Collection(SiteCollection.Name)]
+[Trait("Tier", "Release")]
 public sealed class SplitViewTests(BrowserTestSite site)
 {
     [Theory]

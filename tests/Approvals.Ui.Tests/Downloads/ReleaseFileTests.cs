@@ -10,7 +10,7 @@ namespace Approvals.Ui.Tests.Downloads;
 
 /// <summary>Installs each release file outside the checkout, requests approval with it, and approves in the browser.</summary>
 [Collection(OnAnotherSite.Name)]
-[Trait("Gate", "CI")]
+[Trait("Tier", "Release")]
 public sealed class ReleaseFileTests(SqliteTestSite site) : IDisposable
 {
     private const string Title = "Deploy 4711";

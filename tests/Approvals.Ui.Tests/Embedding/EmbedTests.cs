@@ -8,6 +8,7 @@ namespace Approvals.Ui.Tests.Embedding;
 /// Approval cards inside another application, in a real browser. The application has another origin and a strict Content-Security-Policy.
 /// </summary>
 [Collection(SiteCollection.Name)]
+[Trait("Tier", "Release")]
 public sealed class EmbedTests(BrowserTestSite site)
 {
     [Fact]

@@ -5,6 +5,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Approvals.Ui.Tests.Embedding;
 
 /// <summary>Has a dedicated site, because its freeze covers every request.</summary>
+[Trait("Tier", "Release")]
 public sealed class EmbeddedHoldTests(SqliteTestSite site) : IClassFixture<SqliteTestSite>
 {
     [Fact]

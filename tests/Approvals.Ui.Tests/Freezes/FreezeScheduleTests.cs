@@ -5,6 +5,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Approvals.Ui.Tests.Freezes;
 
 /// <summary>The pages of a weekly freeze, on a phone and a desktop, in both themes.</summary>
+[Trait("Tier", "Release")]
 public sealed class FreezeScheduleTests(SqliteTestSite site) : IClassFixture<SqliteTestSite>
 {
     [Fact]

@@ -5,6 +5,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Approvals.Ui.Tests.Groups;
 
 /// <summary>Groups, pickers and browser notifications.</summary>
+[Trait("Tier", "Release")]
 public sealed class GroupTests(SqliteTestSite site) : IClassFixture<SqliteTestSite>
 {
     private const string AllRoles = "requester,approver,operator";

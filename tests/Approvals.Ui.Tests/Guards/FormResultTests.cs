@@ -5,6 +5,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Approvals.Ui.Tests.Guards;
 
 /// <summary>What a real browser sends and shows after a double click and after Back.</summary>
+[Trait("Tier", "Release")]
 public sealed class FormResultTests(SqliteTestSite site) : IClassFixture<SqliteTestSite>
 {
     [Fact]

@@ -5,6 +5,7 @@ namespace Approvals.Ui.Tests.Guide;
 
 /// <summary>The parts of the hosted manual that need a browser.</summary>
 [Collection(OnAnotherSite.Name)]
+[Trait("Tier", "Release")]
 public sealed class GuideTests(SqliteTestSite site)
 {
     [Fact]

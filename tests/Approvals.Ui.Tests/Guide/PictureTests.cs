@@ -11,11 +11,11 @@ using static Microsoft.Playwright.Assertions;
 namespace Approvals.Ui.Tests.Guide;
 
 /// <summary>
-/// Takes the manual's screenshots of the demo, for <c>scripts/pictures.sh</c>. It is in the soak tier, because
+/// Takes the manual's screenshots of the demo, for <c>scripts/pictures.sh</c>. It is in the release tier, because
 /// <see cref="EveryPageTests"/> opens the same pages.
 /// </summary>
 [Collection(EmptySiteCollection.Name)]
-[Trait("Tier", "Soak")]
+[Trait("Tier", "Release")]
 public sealed class PictureTests(BrowserTestSite site)
 {
     private static string Folder =>

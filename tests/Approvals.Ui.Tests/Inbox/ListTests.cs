@@ -8,7 +8,6 @@ namespace Approvals.Ui.Tests.Inbox;
 public sealed class ListTests(BrowserTestSite site)
 {
     [Fact]
-    [Trait("Gate", "CI")]
     public async Task Inbox_filters_and_sorts_and_keeps_both_in_its_address()
     {
         const string Zoe = "user:zoe@example.com";
@@ -39,6 +38,7 @@ public sealed class ListTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Inbox_shows_50_approvals_on_each_page()
     {
         await Task.WhenAll(Enumerable.Range(1, 60).Select(i => site.AskAsync(new { title = $"Item {i:00}", approvers = new[] { "user:moe@example.com" }, timeoutMs = 600_000 + i * 1000 })));
@@ -54,6 +54,7 @@ public sealed class ListTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Tabs_keep_their_height_when_the_list_scrolls()
     {
         await Task.WhenAll(Enumerable.Range(1, 20).Select(i => site.AskAsync(new { title = $"Row {i:00}", approvers = new[] { "user:tab@example.com" } })));
@@ -63,6 +64,7 @@ public sealed class ListTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Box_that_is_ticked_before_the_script_has_come_counts()
     {
         await site.AskAsync(new { title = "Ticked early", approvers = new[] { "user:early@example.com" } });
@@ -77,6 +79,7 @@ public sealed class ListTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Batch_on_the_second_page_leads_to_the_first_one_where_new_approvals_are_announced()
     {
         string[] approvers = ["user:nic@example.com"];
@@ -94,6 +97,7 @@ public sealed class ListTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Request_that_arrives_while_a_filter_loads_is_announced()
     {
         string[] approvers = ["user:ova@example.com"];
@@ -125,6 +129,7 @@ public sealed class ListTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Invalid_filter_is_marked_and_the_list_stays()
     {
         await site.AskAsync(new { title = "Stays in sight", approvers = new[] { "user:sid@example.com" } });
@@ -146,6 +151,7 @@ public sealed class ListTests(BrowserTestSite site)
     }
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData("/history", 390)]
     [InlineData("/history", 320)]
     [InlineData("/", 390)]
@@ -162,6 +168,7 @@ public sealed class ListTests(BrowserTestSite site)
     }
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData(1280)]
     [InlineData(1440)]
     public async Task Filters_of_the_history_take_one_line_on_a_desktop(int width)
@@ -171,6 +178,7 @@ public sealed class ListTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task History_shows_14_rows_with_long_titles_without_scrolling()
     {
         var title = string.Join(' ', Enumerable.Repeat("A long title", 12));
@@ -182,6 +190,7 @@ public sealed class ListTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task History_finds_decided_approvals_and_downloads_them_as_CSV()
     {
         static string Today() => TimeProvider.System.GetUtcNow().ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
@@ -216,6 +225,7 @@ public sealed class ListTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Error_page_links_to_the_inbox_and_reveals_nothing()
     {
         var secret = await site.AskAsync(new { title = "Not yours", approvers = new[] { "user:boss@example.com" } });
@@ -229,7 +239,6 @@ public sealed class ListTests(BrowserTestSite site)
     }
 
     [Fact]
-    [Trait("Gate", "CI")]
     public async Task SignIn_returns_to_the_requested_page()
     {
         var options = new BrowserNewContextOptions();

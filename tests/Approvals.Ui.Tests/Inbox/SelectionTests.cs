@@ -6,6 +6,7 @@ namespace Approvals.Ui.Tests.Inbox;
 
 /// <summary>Selected rows of the inbox, and the confirmation of a bulk decision.</summary>
 [Collection(SiteCollection.Name)]
+[Trait("Tier", "Release")]
 public sealed class SelectionTests(BrowserTestSite site)
 {
     [Fact]

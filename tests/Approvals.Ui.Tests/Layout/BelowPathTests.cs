@@ -8,6 +8,7 @@ namespace Approvals.Ui.Tests.Layout;
 
 /// <summary>The service in a browser, behind a proxy that forwards only one path of its host to the service.</summary>
 [Collection(OnAnotherSite.Name)]
+[Trait("Tier", "Release")]
 public sealed class BelowPathTests(SqliteTestSite site, BelowPathTests.Shared below) : IClassFixture<BelowPathTests.Shared>
 {
     /// <summary>Has two segments, and begins like the addresses of approvals.</summary>

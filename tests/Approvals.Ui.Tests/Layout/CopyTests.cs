@@ -5,6 +5,7 @@ namespace Approvals.Ui.Tests.Layout;
 
 /// <summary>Browsers have no <c>navigator.clipboard</c> over plain HTTP. Loopback counts as secure, so these tests remove it.</summary>
 [Collection(OnAnotherSite.Name)]
+[Trait("Tier", "Release")]
 public sealed class CopyTests(SqliteTestSite site)
 {
     [Fact]

@@ -42,7 +42,6 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
             "/cancel", "/review", "/context", "/timeline"];
 
     [Fact]
-    [Trait("Gate", "CI")]
     public Task Every_page_opens_and_the_main_pages_have_a_sound_layout_and_no_accessibility_errors() => OpenEveryPageAsync(
     [
         "/", $"/approvals/{site.RequestId}", $"/approvals/{site.RequestId}/approve", $"/approvals/{site.DecidedId}", "/approvals/new",
@@ -50,10 +49,10 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
     ]);
 
     [Fact]
+    [Trait("Tier", "Release")]
     public Task Every_page_has_a_sound_layout_and_no_accessibility_errors() => OpenEveryPageAsync(Pages);
 
     [Fact]
-    [Trait("Gate", "CI")]
     public async Task Dialogs_and_menus_have_a_sound_layout_and_no_accessibility_errors()
     {
         await using var ada = await Person.SignInAsync(site, TeamSite.Approver, roles: AllRoles, groups: "security", path: "/keys");
@@ -87,7 +86,6 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
     }
 
     [Fact]
-    [Trait("Gate", "CI")]
     public async Task Every_table_has_14_rows_in_view_on_a_laptop()
     {
         await using var ada = await Person.SignInAsync(site, TeamSite.Approver, roles: AllRoles, path: null);
@@ -103,7 +101,6 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
     }
 
     [Fact]
-    [Trait("Gate", "CI")]
     public async Task At_most_5_titles_of_the_demo_are_cut_in_the_inbox()
     {
         await using var ann = await Person.SignInAsync(site, "ann@example.com", groups: "security");
@@ -114,7 +111,6 @@ public sealed partial class EveryPageTests(TeamSite site) : IClassFixture<TeamSi
     }
 
     [Fact]
-    [Trait("Gate", "CI")]
     public async Task Exact_time_appears_when_a_relative_time_has_the_focus()
     {
         await using var ada = await Person.SignInAsync(site, TeamSite.Approver, roles: AllRoles, path: "/keys");

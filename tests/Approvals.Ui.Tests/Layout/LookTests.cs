@@ -10,7 +10,6 @@ public sealed class LookTests(SqliteTestSite site)
 
     /// <summary>Proves that <see cref="EveryPageTests"/> also checks the dark theme.</summary>
     [Fact]
-    [Trait("Gate", "CI")]
     public async Task Accessibility_check_finds_a_low_contrast_in_the_dark_theme()
     {
         await using var ann = await Person.SignInAsync(site, "ada@example.com");
@@ -24,7 +23,6 @@ public sealed class LookTests(SqliteTestSite site)
     }
 
     [Theory]
-    [Trait("Gate", "CI")]
     [InlineData("h1 { min-width: 3000px }", "too wide")]
     [InlineData(".nav a { margin-bottom: -1rem }", "overlaps")]
     [InlineData(".notice { width: 3rem; overflow: hidden; white-space: nowrap }", "is cut")]
@@ -37,6 +35,7 @@ public sealed class LookTests(SqliteTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Tiles_of_the_statistics_fill_every_row()
     {
         await using var ann = await Person.SignInAsync(site, "ada@example.com", roles: "requester,approver,auditor,operator", path: "/statistics");

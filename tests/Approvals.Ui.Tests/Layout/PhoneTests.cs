@@ -6,6 +6,7 @@ namespace Approvals.Ui.Tests.Layout;
 
 /// <summary>On a phone, title, time and decision stay visible, and never cover the focused element.</summary>
 [Collection(OnAnotherSite.Name)]
+[Trait("Tier", "Release")]
 public sealed class PhoneTests(SqliteTestSite site)
 {
     [Theory]

@@ -7,6 +7,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Approvals.Ui.Tests.Layout;
 
 /// <summary>Each role does its whole job through the pages, by keyboard alone.</summary>
+[Trait("Tier", "Release")]
 public sealed class RoleTests : IAsyncLifetime
 {
     /// <summary>Each test has its own server, because the operator sees the failed deliveries of all requests.</summary>

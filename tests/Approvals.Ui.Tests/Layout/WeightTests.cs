@@ -7,6 +7,7 @@ namespace Approvals.Ui.Tests.Layout;
 
 /// <summary>The size of the first load of the inbox.</summary>
 [Collection(SiteCollection.Name)]
+[Trait("Tier", "Release")]
 public sealed class WeightTests(BrowserTestSite site)
 {
     [Fact]

@@ -11,7 +11,6 @@ public sealed class WithoutScriptTests(BrowserTestSite site)
     private static readonly BrowserNewContextOptions Bare = new() { JavaScriptEnabled = false };
 
     [Fact]
-    [Trait("Gate", "CI")]
     public async Task Approve_needs_the_form_and_one_confirmation()
     {
         var id = await site.AskAsync(new { title = "Plain approve", approvers = new[] { "user:noa@example.com" } });
@@ -27,7 +26,6 @@ public sealed class WithoutScriptTests(BrowserTestSite site)
     }
 
     [Fact]
-    [Trait("Gate", "CI")]
     public async Task Reject_uses_the_typed_comment_as_its_reason()
     {
         var id = await site.AskAsync(new { title = "Plain reject", approvers = new[] { "user:noa@example.com" } });
@@ -44,6 +42,7 @@ public sealed class WithoutScriptTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Form_that_is_sent_after_the_session_has_ended_can_be_sent_again_with_the_typed_text()
     {
         var id = await site.AskAsync(new { title = "Session over", approvers = new[] { "user:noa@example.com" } });
@@ -60,6 +59,7 @@ public sealed class WithoutScriptTests(BrowserTestSite site)
     }
 
     [Theory]
+    [Trait("Tier", "Release")]
     [InlineData(false)]
     [InlineData(true)]
     public async Task New_request_keeps_its_fields_after_the_session_has_expired(bool goesBack)
@@ -81,6 +81,7 @@ public sealed class WithoutScriptTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Invalid_input_shows_an_error_at_its_field()
     {
         var id = await site.AskAsync(new
@@ -100,6 +101,7 @@ public sealed class WithoutScriptTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Retraction_delegation_and_comment_are_possible()
     {
         var id = await site.AskAsync(new { title = "Back and forth", approvers = new[] { "user:noa@example.com", "user:eva@example.com" }, requireMinApprovers = 2 });
@@ -123,6 +125,7 @@ public sealed class WithoutScriptTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Cancel_by_the_requester_is_possible()
     {
         var id = await site.AskAsync(new { title = "Never mind", approvers = new[] { "user:noa@example.com" } }, requester: "rob@example.com");
@@ -135,6 +138,7 @@ public sealed class WithoutScriptTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Form_without_its_antiforgery_token_is_refused()
     {
         var id = await site.AskAsync(new { title = "Forged", approvers = new[] { "user:noa@example.com" } });

@@ -4,6 +4,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Approvals.Ui.Tests.PolicyEditor;
 
 /// <summary>The policy editor, operated with the keyboard.</summary>
+[Trait("Tier", "Release")]
 public sealed class PolicyEditorTests(SqliteTestSite site) : IClassFixture<SqliteTestSite>
 {
     [Fact]

@@ -5,6 +5,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Approvals.Ui.Tests.PolicyEditor;
 
 /// <summary>The templates in the editor at 1280 × 720, on a server that does not know their groups.</summary>
+[Trait("Tier", "Release")]
 public sealed class PolicyTemplateTests(SqliteTestSite site) : IClassFixture<SqliteTestSite>
 {
     private static readonly LocatorAssertionsToHaveTextOptions AsShown = new() { UseInnerText = true };

@@ -9,6 +9,7 @@ namespace Approvals.Ui.Tests.PolicyEditor;
 
 /// <summary>Decides a request under each sample policy with alternatives or looked-up approvers.</summary>
 [Collection(OnAnotherSite.Name)]
+[Trait("Tier", "Release")]
 public sealed class SamplePolicyTests(SqliteTestSite site)
 {
     private const string ScimToken = "a-token-for-the-directory-of-the-company";

@@ -9,6 +9,7 @@ namespace Approvals.Ui.Tests.PolicyEditor;
 
 /// <summary>On a new server, a team sets up deploys for engineers and expenses for everyone, in the browser and without JSON.</summary>
 [Collection(OnAnotherSite.Name)]
+[Trait("Tier", "Release")]
 public sealed class SecondPolicyTests(SqliteTestSite site) : IAsyncLifetime, IDisposable
 {
     private readonly Installation installation = new();

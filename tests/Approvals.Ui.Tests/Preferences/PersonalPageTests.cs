@@ -8,6 +8,7 @@ namespace Approvals.Ui.Tests.Preferences;
 
 /// <summary>The sign-in, settings, notifications, cluster and personal data pages: with and without JavaScript, in both themes and at several widths.</summary>
 [Collection(OnAnotherSite.Name)]
+[Trait("Tier", "Release")]
 public sealed class PersonalPageTests(SqliteTestSite site)
 {
     private static readonly string[] Paths =

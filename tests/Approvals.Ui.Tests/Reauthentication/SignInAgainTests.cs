@@ -7,6 +7,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Approvals.Ui.Tests.Reauthentication;
 
 /// <summary>Signing in again keeps what was typed, and then completes the action.</summary>
+[Trait("Tier", "Release")]
 public sealed class SignInAgainTests(SignInAgainTests.SiteWithClock site) : IClassFixture<SignInAgainTests.SiteWithClock>, IDisposable
 {
     private const string Password = "walnut ferry lantern";

@@ -4,6 +4,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Approvals.Ui.Tests.Review;
 
+[Trait("Tier", "Release")]
 public sealed class AttemptTests(SqliteTestSite site) : IClassFixture<SqliteTestSite>
 {
     private const string Pia = "pia@example.com";

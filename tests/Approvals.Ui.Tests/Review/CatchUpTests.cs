@@ -9,6 +9,7 @@ namespace Approvals.Ui.Tests.Review;
 
 /// <summary>No page keeps showing a decided approval as pending, however the user came to the page.</summary>
 [Collection(SiteCollection.Name)]
+[Trait("Tier", "Release")]
 public sealed class CatchUpTests(BrowserTestSite site, ITestOutputHelper output)
 {
     private const string ShowsDecision = """
@@ -42,9 +43,7 @@ public sealed class CatchUpTests(BrowserTestSite site, ITestOutputHelper output)
     [Theory]
     [InlineData("avery@example.com", true)]
     [InlineData("beatrice@example.com", false)]
-    [Trait("Tier", "Soak")]
-    [Trait("Kind", "Latency")]
-    public async Task Page_after_Back_or_Forward_shows_the_decision_every_time(string who, bool kept) =>
+    public async Task Page_after_Back_or_Forward_shows_the_decision_with_measured_latency(string who, bool kept) =>
         new Latencies(await GoBackAndForwardAsync(who, kept, rounds: 3)).Print($"Back or Forward (page kept: {kept})", output.WriteLine);
 
     [Fact]
@@ -93,9 +92,7 @@ public sealed class CatchUpTests(BrowserTestSite site, ITestOutputHelper output)
     public Task Batch_of_50_decisions_by_a_colleague_leaves_no_card_pending() => ShowBatchAsync();
 
     [Fact]
-    [Trait("Tier", "Soak")]
-    [Trait("Kind", "Latency")]
-    public async Task Batch_of_50_decisions_by_a_colleague_is_shown_every_time()
+    public async Task Batch_of_50_decisions_by_a_colleague_is_shown_with_measured_latency()
     {
         var took = new List<TimeSpan>();
         for (var round = 0; round < 10; round++)

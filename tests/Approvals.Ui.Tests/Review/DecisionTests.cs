@@ -5,6 +5,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Approvals.Ui.Tests.Review;
 
 [Collection(SiteCollection.Name)]
+[Trait("Tier", "Release")]
 public sealed class DecisionTests(BrowserTestSite site)
 {
     [Fact]

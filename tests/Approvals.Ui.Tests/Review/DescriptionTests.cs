@@ -4,6 +4,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Approvals.Ui.Tests.Review;
 
 [Collection(SiteCollection.Name)]
+[Trait("Tier", "Release")]
 public sealed class DescriptionTests(BrowserTestSite site)
 {
     private const string Hostile = """

@@ -4,7 +4,6 @@ using static Microsoft.Playwright.Assertions;
 namespace Approvals.Ui.Tests.Review;
 
 /// <summary>Has a dedicated site, because its freeze covers every request.</summary>
-[Trait("Gate", "CI")]
 public sealed class HeldRequestTests(SqliteTestSite site) : IClassFixture<SqliteTestSite>
 {
     private const string Reason = "Year-end close: no changes to billing";

@@ -7,6 +7,7 @@ namespace Approvals.Ui.Tests.Review;
 
 /// <summary>The fields that an approver fills in, on the request's page and in the embedded card.</summary>
 [Collection(SiteCollection.Name)]
+[Trait("Tier", "Release")]
 public sealed class InputTests(BrowserTestSite site)
 {
     private static readonly object Backup = new { name = "backup", label = "Backup verified", type = "boolean", required = true, @default = "true" };

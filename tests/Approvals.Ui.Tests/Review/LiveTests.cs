@@ -9,7 +9,6 @@ namespace Approvals.Ui.Tests.Review;
 public sealed class LiveTests(BrowserTestSite site)
 {
     [Fact]
-    [Trait("Gate", "CI")]
     public async Task Vote_succeeds_although_its_node_dies_while_the_reason_is_typed()
     {
         var id = await site.AskAsync(new { title = "Doomed node", approvers = new[] { "user:dan@example.com" } });
@@ -27,6 +26,7 @@ public sealed class LiveTests(BrowserTestSite site)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Time_left_follows_the_clock_of_the_service_and_not_that_of_the_device()
     {
         await site.AskAsync(new { title = "Ten hours", approvers = new[] { "user:greta@example.com" }, timeoutMs = 36_000_000 });

@@ -11,6 +11,7 @@ namespace Approvals.Ui.Tests.Review;
 
 /// <summary>The page of the largest request that the service accepts has the same limits as any other page.</summary>
 [Collection(OnAnotherSite.Name)]
+[Trait("Tier", "Release")]
 public sealed class LongPageTests(SqliteTestSite site, ITestOutputHelper output)
 {
     private static readonly ParallelOptions SixteenAtOnce = new() { MaxDegreeOfParallelism = 16 };

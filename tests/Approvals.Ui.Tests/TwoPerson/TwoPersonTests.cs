@@ -3,6 +3,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Approvals.Ui.Tests.TwoPerson;
 
+[Trait("Tier", "Release")]
 public sealed class TwoPersonTests(TwoPersonTests.AdminTestSite site) : IClassFixture<TwoPersonTests.AdminTestSite>
 {
     [Fact]

@@ -8,7 +8,7 @@ namespace Approvals.Ui.Tests.Walks;
 
 /// <summary>A team with only the server archive follows Get started, and runs every printed command and job unchanged.</summary>
 [Collection(OnAnotherSite.Name)]
-[Trait("Gate", "CI")]
+[Trait("Tier", "Release")]
 public sealed class FirstPipelineTests(SqliteTestSite site) : IDisposable
 {
     private const string Password = "walnut ferry lantern";

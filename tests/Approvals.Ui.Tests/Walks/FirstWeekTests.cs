@@ -11,6 +11,7 @@ namespace Approvals.Ui.Tests.Walks;
 
 /// <summary>A team's first week on a new server, with a real SMTP server and the Slack mock. Only the channels are configured.</summary>
 [Collection(OnAnotherSite.Name)]
+[Trait("Tier", "Release")]
 public sealed class FirstWeekTests(SqliteTestSite site) : IAsyncLifetime
 {
     private const string Title = "Access to the orders database";

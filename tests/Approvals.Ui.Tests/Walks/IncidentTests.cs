@@ -5,7 +5,6 @@ using static Microsoft.Playwright.Assertions;
 namespace Approvals.Ui.Tests.Walks;
 
 /// <summary>Has a dedicated site, because its freeze covers every request.</summary>
-[Trait("Gate", "CI")]
 public sealed class IncidentTests(SqliteTestSite site) : IClassFixture<SqliteTestSite>
 {
     private const string Reason = "Checkout is down";

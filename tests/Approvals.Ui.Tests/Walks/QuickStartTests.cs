@@ -10,6 +10,7 @@ namespace Approvals.Ui.Tests.Walks;
 
 /// <summary>Sets up a team from the release files, and checks the layout and accessibility of each page on the way.</summary>
 [Collection(OnAnotherSite.Name)]
+[Trait("Tier", "Release")]
 public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
 {
     private const string Password = "walnut ferry lantern";
@@ -20,7 +21,6 @@ public sealed class QuickStartTests(SqliteTestSite site) : IDisposable
     public void Dispose() => installation.Dispose();
 
     [Fact]
-    [Trait("Gate", "CI")]
     public async Task Teammate_approves_a_request_from_the_CLI_after_seven_steps()
     {
         // 1. Start the server.

@@ -9,8 +9,7 @@ namespace Approvals.Client.Tests.Workflows.Model;
 /// Runs random workflows against the real server, while people vote, revoke, freeze, edit files and start newer runs, and the runner is
 /// killed. <see cref="RunOracle"/> has the promises. The test has its own server, because its freezes and policies concern every request.
 /// </summary>
-[Trait("Tier", "Exhaustive")]
-[Trait("Kind", "Property")]
+[Trait("Tier", "CI")]
 public sealed class WorkflowModelTests(ServiceProcess service, ITestOutputHelper output) : IClassFixture<ServiceProcess>
 {
     private const int Lanes = 8;

@@ -12,7 +12,7 @@ namespace Approvals.Host.Tests.Auth.Workloads;
 /// <summary>
 /// Starts a server with the entries in <c>docs/integrate/authenticate-ci.md</c>. Only the source of the keys is replaced.
 /// </summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class GuideExampleTests(GuideExampleTests.Server server) : IClassFixture<GuideExampleTests.Server>
 {
     private const string GitHub = "GitHub Actions";

@@ -1,10 +1,8 @@
 namespace Approvals.Host.Tests.Auth.Workloads;
 
-[Trait("Tier", "Exhaustive")]
-[Trait("Gate", "Excluded")]
+[Trait("Tier", "Release")]
 public sealed class PostgresRunScopeTests(PostgresRunScopeTests.OnPostgres pipeline)
     : RunScopeTests(pipeline), IClassFixture<PostgresRunScopeTests.OnPostgres>
 {
-    [Trait("Tier", "Exhaustive")]
     public sealed class OnPostgres() : Pipeline("postgres");
 }

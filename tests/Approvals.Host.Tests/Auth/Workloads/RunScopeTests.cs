@@ -21,7 +21,7 @@ public abstract class RunScopeTests(Pipeline pipeline)
     private Service Service => pipeline.Service;
 
     [Theory]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [InlineData(false)]
     [InlineData(true)]
     public async Task No_route_shows_or_changes_the_request_of_another_run(bool isApproved)

@@ -6,7 +6,7 @@ using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Auth.Workloads;
 
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ShortestEntrySettingsTests(WorkloadIssuers issuers) : IClassFixture<WorkloadIssuers>
 {
     [Theory]

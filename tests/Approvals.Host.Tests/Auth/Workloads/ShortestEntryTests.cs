@@ -7,7 +7,7 @@ namespace Approvals.Host.Tests.Auth.Workloads;
 
 /// <summary>What a workload entry handles without further settings.</summary>
 [Collection(WithSqlitePipeline.Name)]
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class ShortestEntryTests(SqlitePipeline pipeline)
 {
     private static readonly object IsMain = new { claim = "/ref", op = "eq", value = "refs/heads/main" };

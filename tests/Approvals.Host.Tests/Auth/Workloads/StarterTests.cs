@@ -17,7 +17,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 namespace Approvals.Host.Tests.Auth.Workloads;
 
 /// <summary>The people who started a run cannot vote on it, or approvers are told that a starter matches nobody.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class StarterTests
 {
     private const string Key = "ak_of_the_pipeline_in_the_starter_tests";

@@ -82,7 +82,7 @@ public sealed class WorkloadRequestTests(SqlitePipeline pipeline)
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Exports_have_the_claims_as_text()
     {
         var claims = PlatformClaims.GitHub(Guid.NewGuid().ToString("N"));
@@ -112,7 +112,7 @@ public sealed class WorkloadRequestTests(SqlitePipeline pipeline)
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Erasure_of_a_request_leaves_no_claim_in_any_table_and_keeps_the_run()
     {
         var run = pipeline.NewRun(gitRef: "refs/heads/zebrafish");
@@ -129,7 +129,7 @@ public sealed class WorkloadRequestTests(SqlitePipeline pipeline)
     }
 
     [Theory]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [InlineData("known actor", "quagga", "quagga@company.com")]
     [InlineData("unknown actor", "okapi", "okapi@company.com")]
     [InlineData("actor", "pangolin", "pangolin")]

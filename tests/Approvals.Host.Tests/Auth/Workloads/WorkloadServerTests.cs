@@ -7,7 +7,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Auth.Workloads;
 
 /// <summary>What a workload token can and cannot do on the whole server.</summary>
-[Trait("Tier", "Exhaustive")]
+[Trait("Tier", "CI")]
 public sealed class WorkloadServerTests(WorkloadServerTests.Server server) : IClassFixture<WorkloadServerTests.Server>
 {
     private static readonly User Olga = User.Of("olga", ["operator", "requester"]);

@@ -291,7 +291,7 @@ public sealed class WorkloadTokenTests : IClassFixture<WorkloadIssuers>
     }
 
     [Theory]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     [InlineData("people")]
     [InlineData(LocalIssuer.Audience)]
     public async Task Token_for_a_workload_audience_is_never_a_person_of_the_same_issuer(string peopleAudience)
@@ -316,7 +316,7 @@ public sealed class WorkloadTokenTests : IClassFixture<WorkloadIssuers>
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Issuer_that_fails_affects_only_its_own_tokens_and_recovers()
     {
         await using var authority = await Authority.StartAsync();
@@ -342,7 +342,7 @@ public sealed class WorkloadTokenTests : IClassFixture<WorkloadIssuers>
     }
 
     [Fact]
-    [Trait("Tier", "Exhaustive")]
+    [Trait("Tier", "CI")]
     public async Task Key_file_is_read_again_and_a_damaged_file_keeps_the_previous_keys()
     {
         using var issuer = new LocalIssuer { Time = time };

@@ -23,7 +23,7 @@ internal sealed class ApacheStranger : IStranger
 
     public static async Task<ApacheStranger> StartAsync(string issuer)
     {
-        File.Exists(Program).ShouldBeTrue("install apache2 and libapache2-mod-auth-openidc first; ./test --system does");
+        File.Exists(Program).ShouldBeTrue("install apache2 and libapache2-mod-auth-openidc first; ./test --release does");
         var apache = new ApacheStranger();
         await apache.LaunchAsync(new MarkdownPage("docs/integrate/redeem.md").Blocks("apache").Single()
             .Replace("https://approvals.example.com", issuer, StringComparison.Ordinal));

@@ -10,8 +10,6 @@ internal sealed class AiSdkConsumer : Consumer
 
     public override IReadOnlyList<string> Covers => ["approvals-client/ai-sdk"];
 
-    public override bool IsSystemTier => true;
-
     public override bool WaitsForSiblings => true;
 
     public override bool WaitsOutOutages => true;

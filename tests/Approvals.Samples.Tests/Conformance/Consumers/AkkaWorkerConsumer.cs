@@ -8,8 +8,6 @@ internal sealed class AkkaWorkerConsumer : Consumer
 
     public override bool Resumes => true;
 
-    public override bool IsSystemTier => true;
-
     public override bool WaitsOutOutages => true;
 
     public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.RunsItsCopy);

@@ -12,8 +12,6 @@ internal sealed class ArgoConsumer : Consumer
 
     public override IReadOnlyList<string> Covers => ["samples/argo"];
 
-    public override bool IsSystemTier => true;
-
     public override bool WaitsOutOutages => true;
 
     public override async Task<Ending> RunAsync(Trial trial)

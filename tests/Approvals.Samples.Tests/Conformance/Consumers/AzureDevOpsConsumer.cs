@@ -11,8 +11,6 @@ internal sealed class AzureDevOpsConsumer : Consumer
 
     public override IReadOnlyList<string> Covers => ["samples/azure-devops"];
 
-    public override bool IsSystemTier => true;
-
     public override bool WaitsOutOutages => true;
 
     public override async Task<Ending> RunAsync(Trial trial)

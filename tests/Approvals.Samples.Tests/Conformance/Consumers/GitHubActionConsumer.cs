@@ -10,8 +10,6 @@ internal sealed class GitHubActionConsumer : Consumer
 
     public override IReadOnlyList<string> Covers => ["samples/github-actions"];
 
-    public override bool IsSystemTier => true;
-
     public override bool WaitsOutOutages => true;
 
     public override async Task<Ending> RunAsync(Trial trial)

@@ -18,8 +18,6 @@ internal sealed class GitLabConsumer : Consumer
 
     public override IReadOnlyList<string> Covers => ["samples/gitlab"];
 
-    public override bool IsSystemTier => true;
-
     public override bool WaitsOutOutages => true;
 
     public override bool AsksAgainAfterExpiry => true;

@@ -9,8 +9,6 @@ internal sealed class GitLabJobConsumer : Consumer
 
     public override IReadOnlyList<string> Covers => ["samples/gitlab"];
 
-    public override bool IsSystemTier => true;
-
     public override bool WaitsOutOutages => true;
 
     public override async Task<Ending> RunAsync(Trial trial)

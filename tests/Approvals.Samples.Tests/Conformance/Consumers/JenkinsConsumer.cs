@@ -10,8 +10,6 @@ internal sealed class JenkinsConsumer : Consumer
 
     public override IReadOnlyList<string> Covers => ["samples/jenkins"];
 
-    public override bool IsSystemTier => true;
-
     public override bool WaitsOutOutages => true;
 
     public override async Task<Ending> RunAsync(Trial trial)

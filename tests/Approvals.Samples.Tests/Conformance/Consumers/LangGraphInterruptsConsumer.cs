@@ -10,8 +10,6 @@ internal sealed class LangGraphInterruptsConsumer : Consumer
 
     public override IReadOnlyList<string> Covers => ["approvals-client/langgraph"];
 
-    public override bool IsSystemTier => true;
-
     public override bool WaitsForSiblings => true;
 
     public override bool WaitsOutOutages => true;

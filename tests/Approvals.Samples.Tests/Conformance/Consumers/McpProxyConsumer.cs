@@ -14,8 +14,6 @@ internal sealed class McpProxyConsumer : Consumer
 
     public override bool ChangesOnRestart => true;
 
-    public override bool IsSystemTier => true;
-
     public override async Task<Ending> RunAsync(Trial trial)
     {
         await using var agent = await McpToolsConsumer.ConnectAsync(trial, "--proxy", $"node \"{Server}\" \"{trial.Folder}\"");

@@ -14,8 +14,6 @@ internal sealed class McpToolsConsumer : Consumer
 
     public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.CallerActs);
 
-    public override bool IsSystemTier => true;
-
     /// <summary>Starts <c>approvals mcp</c> with these options for a trial.</summary>
     public static Task<McpClient> ConnectAsync(Trial trial, params string[] options) =>
         McpClients.ConnectAsync(new StdioClientTransport(new StdioClientTransportOptions

@@ -10,8 +10,6 @@ internal sealed class OpenAiAgentsConsumer : Consumer
 
     public override IReadOnlyList<string> Covers => ["approvals-client/openai-agents"];
 
-    public override bool IsSystemTier => true;
-
     public override bool WaitsForSiblings => true;
 
     public override bool WaitsOutOutages => true;

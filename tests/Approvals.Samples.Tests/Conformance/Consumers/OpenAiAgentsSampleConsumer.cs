@@ -12,8 +12,6 @@ internal sealed class OpenAiAgentsSampleConsumer : Consumer
 
     public override IReadOnlyList<string> Covers => ["samples/openai-agents"];
 
-    public override bool IsSystemTier => true;
-
     public override bool WaitsOutOutages => true;
 
     public override Task StartAsync() => TypeScriptPackage.SamplesCompiledAsync();

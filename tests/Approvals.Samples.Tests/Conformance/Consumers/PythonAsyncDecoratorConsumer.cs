@@ -10,8 +10,6 @@ internal sealed class PythonAsyncDecoratorConsumer : Consumer
 
     public override IReadOnlyList<string> Covers => ["approvals"];
 
-    public override bool IsSystemTier => true;
-
     public override bool WaitsOutOutages => true;
 
     public override Task<Ending> RunAsync(Trial trial) =>

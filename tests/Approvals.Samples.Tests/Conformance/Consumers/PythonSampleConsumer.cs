@@ -14,8 +14,6 @@ internal sealed class PythonSampleConsumer : Consumer
 
     public override IReadOnlyList<string> Covers => ["samples/python"];
 
-    public override bool IsSystemTier => true;
-
     public override bool WaitsOutOutages => true;
 
     public override async Task<Ending> RunAsync(Trial trial)

@@ -23,8 +23,6 @@ internal sealed class PythonStepConsumer : Consumer
 
     public override bool Replays => true;
 
-    public override bool IsSystemTier => true;
-
     public override bool WaitsOutOutages => true;
 
     public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.RunsItsCopy);

@@ -10,8 +10,6 @@ internal sealed class RequestWaitConsumer : Consumer
 
     public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.CallerActs);
 
-    public override bool IsSystemTier => true;
-
     public override bool WaitsOutOutages => true;
 
     public override Task<Ending> RunAsync(Trial trial) =>

@@ -10,8 +10,6 @@ internal sealed class RunCommandConsumer : Consumer
 
     public override IReadOnlyList<string> Covers => ["samples/shell"];
 
-    public override bool IsSystemTier => true;
-
     public override bool WaitsOutOutages => true;
 
     public override Task<Ending> RunAsync(Trial trial) =>

@@ -12,8 +12,6 @@ internal sealed class TypeScriptAskConsumer : Consumer
 
     public override IReadOnlyList<string> Covers => ["approvals-client"];
 
-    public override bool IsSystemTier => true;
-
     public override bool WaitsForSiblings => true;
 
     public override bool WaitsOutOutages => true;

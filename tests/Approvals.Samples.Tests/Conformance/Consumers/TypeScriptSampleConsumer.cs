@@ -12,8 +12,6 @@ internal sealed class TypeScriptSampleConsumer : Consumer
 
     public override IReadOnlyList<string> Covers => ["samples/typescript"];
 
-    public override bool IsSystemTier => true;
-
     public override bool WaitsOutOutages => true;
 
     public override Task StartAsync() => TypeScriptPackage.SamplesCompiledAsync();

@@ -22,8 +22,6 @@ internal sealed class TypeScriptStepConsumer : Consumer
 
     public override bool Replays => true;
 
-    public override bool IsSystemTier => true;
-
     public override bool WaitsOutOutages => true;
 
     public override string? WhyNot(Scenario scenario) => Exemptions.OfChange(scenario, Exemptions.RunsItsCopy);

@@ -10,8 +10,6 @@ internal sealed class WorkflowCommandConsumer : Consumer
 
     public override bool ChangesOnRestart => true;
 
-    public override bool IsSystemTier => true;
-
     public override bool WaitsForSiblings => true;
 
     public override bool AsksAgainAfterExpiry => true;
