@@ -2,7 +2,7 @@ using Approvals.Cli.Tests.Support;
 using Approvals.Testing;
 using Xunit.Abstractions;
 
-namespace Approvals.Cli.Tests.Manual;
+namespace Approvals.Cli.Tests.Packaged;
 
 /// <summary>Runs the manual's examples as printed, with scripts/examples. docs/contribute/manual.md describes that program.</summary>
 [Trait("Tier", "CI")]

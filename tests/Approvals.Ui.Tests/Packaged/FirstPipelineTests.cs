@@ -4,7 +4,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests.Walks;
+namespace Approvals.Ui.Tests.Packaged;
 
 /// <summary>A team with only the server archive follows Get started, and runs every printed command and job unchanged.</summary>
 [Collection(OnAnotherSite.Name)]

@@ -6,7 +6,7 @@ using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
-namespace Approvals.Ui.Tests.Walks;
+namespace Approvals.Ui.Tests.Packaged;
 
 /// <summary>Sets up a team from the release files, and checks the layout and accessibility of each page on the way.</summary>
 [Collection(OnAnotherSite.Name)]

@@ -6,7 +6,7 @@ using Approvals.Testing;
 using Approvals.Ui.Tests.Support;
 using Microsoft.Playwright;
 
-namespace Approvals.Ui.Tests.Downloads;
+namespace Approvals.Ui.Tests.Packaged;
 
 /// <summary>Installs each release file outside the checkout, requests approval with it, and approves in the browser.</summary>
 [Collection(OnAnotherSite.Name)]
