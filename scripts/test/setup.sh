@@ -99,7 +99,8 @@ with_tuned_compiler() {
 }
 
 # Builds the solution, or the solution filter in $solution. The arguments go to MSBuild.
+# The assemblies do not name their commit, because every commit would then cause a full rebuild.
 build() {
   with_tuned_compiler dotnet build "${solution:-Approvals.sln}" -c Release --nologo --verbosity quiet \
-    -warnaserror -p:UseSharedCompilation=true -p:DisableMsCoverageReferencedPathMaps=true "$@"
+    -warnaserror -p:UseSharedCompilation=true -p:DisableMsCoverageReferencedPathMaps=true -p:EnableSourceControlManagerQueries=false "$@"
 }
