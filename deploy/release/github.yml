@@ -13,7 +13,11 @@ env:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    # The system tests install Debian packages and create network namespaces.
+    strategy:
+      fail-fast: false
+      matrix:
+        project: [Actors, Agents, Application, Architecture, Channels, Cli, Client, Cluster, Domain, Host, Samples, Storage, Ui]
+    # The tests install Debian packages and create network namespaces.
     container:
       image: debian:12
       options: --privileged --shm-size 1g
@@ -29,13 +33,14 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 26
-      # The system tests fetch Airflow, Vault and Helm from conda-forge.
+      # The tests fetch Airflow, Vault and Helm from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
       - run: ./lint
-      - run: ./test --all
+        if: matrix.project == 'Architecture'
+      - run: ./test --release ${{ matrix.project }}
   package:
     runs-on: ubuntu-24.04
     steps:

@@ -35,10 +35,13 @@ test:
     name: mambaorg/micromamba:debian12
     docker:
       user: root
-  timeout: 6h
+  timeout: 3h
+  parallel:
+    matrix:
+      - PROJECT: [Actors, Agents, Application, Architecture, Channels, Cli, Client, Cluster, Domain, Host, Samples, Storage, Ui]
   script:
-    - ./lint
-    - ./test --all
+    - '[ "$PROJECT" != Architecture ] || ./lint'
+    - ./test --release "$PROJECT"
 
 package:
   stage: build
