@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Compares the soak tests' durations with targets. See bench/README.md."""
+"""Compares the latency tests' durations with targets. See bench/README.md."""
 import argparse
 import pathlib
 import re
@@ -71,7 +71,7 @@ def compare(measured: Measurements, name: str, variant: str) -> str:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument(
-        "logs", nargs="+", type=pathlib.Path, help="TestResults/soak-*.log")
+        "logs", nargs="+", type=pathlib.Path, help="TestResults/release-*.trx")
     measured = read(parser.parse_args().logs)
     for name in TARGETS:
         for variant in measured.get(name, {}):

@@ -11,7 +11,7 @@ public sealed class OpenApiLintTests
     public async Task OpenApi_document_passes_the_linter()
     {
         var linter = Repository.PathOf("tests/npm/node_modules/@redocly/cli/bin/cli.js");
-        File.Exists(linter).ShouldBeTrue("run 'npm ci' in tests/npm first; ./lint does");
+        File.Exists(linter).ShouldBeTrue("run 'npm ci' in tests/npm first; ./test does");
         await using var service = new Service(DatabaseOptions.Sqlite, null);
         // With these two settings the linter contacts no host.
         using var command = new Command { Environment = { ["REDOCLY_TELEMETRY"] = "off", ["REDOCLY_SUPPRESS_UPDATE_NOTICE"] = "true" } };
