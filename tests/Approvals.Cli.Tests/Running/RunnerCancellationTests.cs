@@ -172,11 +172,12 @@ public sealed class RunnerCancellationTests : IClassFixture<RealService>, IDispo
         scripts.Folder.Write("tofu", isolated, isExecutable: true);
         scripts.Folder.Write("apply.sh", "set -euo pipefail\n./tofu apply -auto-approve\ntouch second\n");
         scripts.Folder.Write("Makefile", "apply:\n\t./tofu apply -auto-approve\n\ttouch second\n");
+        // The provisioner ignores signals. Otherwise, its failure could end the apply before OpenTofu has handled its own signal.
         scripts.Folder.Write("main.tf", """
             resource "terraform_data" "first" { input = "created" }
             resource "terraform_data" "slow" {
               input = terraform_data.first.output
-              provisioner "local-exec" { command = "echo ready > tool.log; exec tail -f /dev/null" }
+              provisioner "local-exec" { command = "trap '' INT TERM; echo ready > tool.log; exec tail -f /dev/null" }
             }
             """);
         var (shell, id) = await StartAsync("run", command);
