@@ -51,6 +51,10 @@ debian_python() { PYTHONPATH="$debian_modules" "$(find_debian_python)" -B -m "$@
 # The Python client's tests verify receipts, which needs cryptography. Debian's build of it works only with Debian's Python.
 provide_python() {
   python3 -c 'import unittest' 2>/dev/null || unpack_packages python3
+  # The shim of a version manager takes longer to start than Python itself.
+  local interpreter
+  interpreter=$(python3 -c 'import sys; print(sys.executable)')
+  [ "$interpreter" -ef "$(command -v python3)" ] || PATH="${interpreter%/*}:$PATH"
   if python3 -c 'import cryptography' 2>/dev/null; then return; fi
   debian_python cryptography.exceptions 2>/dev/null || unpack_packages python3-cryptography
   APPROVALS_PYTHON=$(find_debian_python)

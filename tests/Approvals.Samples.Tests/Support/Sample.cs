@@ -54,8 +54,13 @@ internal sealed partial class Sample : IAsyncDisposable
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
-        // Python would leave compiled files beside the samples.
-        foreach (var (name, value) in ((string Name, string Value)[])[("APPROVALS_URL", service.Url), ("APPROVALS_TOKEN", LiveService.ApiKey), ("APPROVERS", "group:ops"), ("PYTHONDONTWRITEBYTECODE", "1"), .. environment])
+        start.Environment["APPROVALS_URL"] = service.Url;
+        start.Environment["APPROVALS_TOKEN"] = LiveService.ApiKey;
+        start.Environment["APPROVERS"] = "group:ops";
+        // The programs start hundreds of times, so they share their compiled modules. Python would put them beside the samples.
+        start.Environment["PYTHONPYCACHEPREFIX"] = Path.Combine(Path.GetTempPath(), "approvals-python-cache");
+        start.Environment["NODE_COMPILE_CACHE"] = Path.Combine(Path.GetTempPath(), "approvals-node-cache");
+        foreach (var (name, value) in environment)
             start.Environment[name] = value;
         return new Sample(Process.Start(start)!);
     }
