@@ -7,8 +7,9 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.ArtifactReview;
 
 /// <summary>The review view shows every artifact as numbered lines, with an index, on pages of a bounded size.</summary>
+[Collection(WithContextSite.Name)]
 [Trait("Tier", "CI")]
-public sealed class ReviewViewTests(ContextTests.SharedService service) : IClassFixture<ContextTests.SharedService>
+public sealed class ReviewViewTests(ContextSite service)
 {
     private const string Patch = """
         diff --git a/src/app.py b/src/app.py
@@ -38,8 +39,8 @@ public sealed class ReviewViewTests(ContextTests.SharedService service) : IClass
 
         """;
 
-    private static readonly string Ci = Tokens.Create("ci@company.com", ["requester"], []);
-    private static readonly string Ann = Tokens.Create("ann@company.com", ["approver"], []);
+    private static readonly string Ci = Tokens.Create("view-ci@company.com", ["requester"], []);
+    private static readonly string Amy = Tokens.Create("amy@company.com", ["approver"], []);
 
     public static TheoryData<string> Cases => [.. DisplayCase.All.Select(item => item.Name)];
 
@@ -161,13 +162,13 @@ public sealed class ReviewViewTests(ContextTests.SharedService service) : IClass
     {
         var page = await AskAsync(new { diff = Patch });
         var url = $"http://approvals:8080{page}/review#L1-1-8";
-        await service.PostAsync(Ann, $"/api{page}/comments", JsonSerializer.Serialize(new { text = $"Why {url}" }));
+        await service.PostAsync(Amy, $"/api{page}/comments", JsonSerializer.Serialize(new { text = $"Why {url}" }));
         (await ReadAsync(page + "/review")).ShouldContain($"<a href=\"{url}\"");
     }
 
     private async Task<string> AskAsync(object context, object? highlights = null)
     {
-        string[] approvers = ["user:ann@company.com"];
+        string[] approvers = ["user:amy@company.com"];
         var body = new { title = "Change", description = "Read this first", approvers, context, highlights };
         var created = await service.PostAsync(Ci, "/api/approvals", JsonSerializer.Serialize(body));
         created.Status.ShouldBe(201, created.Text);
@@ -176,7 +177,7 @@ public sealed class ReviewViewTests(ContextTests.SharedService service) : IClass
 
     private async Task<string> ReadAsync(string path)
     {
-        var answer = await service.GetAsync(Ann, path);
+        var answer = await service.GetAsync(Amy, path);
         answer.Status.ShouldBe(200, path);
         return answer.Text;
     }

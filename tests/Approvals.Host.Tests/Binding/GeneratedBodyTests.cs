@@ -1,10 +1,12 @@
 using System.Text.Json.Nodes;
+using Approvals.Host.Tests.OpenApi;
 using Approvals.Host.Tests.Support.Services;
 
 namespace Approvals.Host.Tests.Binding;
 
 /// <summary>Bodies as generated clients write them, with capitalized enum names and with null for unused fields.</summary>
-public sealed class GeneratedBodyTests(SqliteServices services) : IClassFixture<SqliteServices>
+[Collection(WithApiContract.Name)]
+public sealed class GeneratedBodyTests(SqliteServices services)
 {
     private static readonly User Ci = User.Of("ci@example.com", ["requester"]);
     private static readonly User Root = User.Of("root@example.com", ["operator", "approver"]);

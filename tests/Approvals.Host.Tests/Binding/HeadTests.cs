@@ -1,4 +1,5 @@
 using System.Net.Http.Headers;
+using Approvals.Host.Tests.OpenApi;
 using Approvals.Host.Tests.Support.Services;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
@@ -6,8 +7,9 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Binding;
 
 /// <summary>HTTP HEAD requests to every route of the service.</summary>
+[Collection(WithApiContract.Name)]
 [Trait("Tier", "CI")]
-public sealed class HeadTests(SqliteServices services) : IClassFixture<SqliteServices>, IAsyncLifetime
+public sealed class HeadTests(SqliteServices services) : IAsyncLifetime
 {
     private static readonly User Ci = User.Of("ci@company.com", ["requester"]);
     private static readonly User Root = User.Of("root@company.com", ["operator", "auditor", "requester", "approver"]);

@@ -1,10 +1,10 @@
 using System.Text.Json;
-using Approvals.Host.Tests.Redeeming;
 using Approvals.Host.Tests.Support.Services;
 
 namespace Approvals.Host.Tests.ChangeRequests;
 
-public sealed class RequestChangesApiTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemTests.Nodes>
+[Collection(WithTokenIssuingNodes.Name)]
+public sealed class RequestChangesApiTests(TokenIssuingNodes nodes)
 {
     private const string Amount = "/toolCall/arguments/amount";
 

@@ -125,9 +125,9 @@ public abstract class DeploymentRollbackTests(DeploymentServers servers)
     private async Task<string> WarningsAsync(string id) =>
         (await servers.Two.GetAsync(Ann, $"/api/approvals/{id}/vote-warning")).Expect(200).Json.GetProperty("notices").GetRawText();
 
-    public sealed class OnPostgres(DeploymentServers.OnPostgres servers)
-        : DeploymentRollbackTests(servers), IClassFixture<DeploymentServers.OnPostgres>;
+    [Collection(WithPostgresDeployments.Name)]
+    public sealed class OnPostgres(DeploymentServers.OnPostgres servers) : DeploymentRollbackTests(servers);
 
-    public sealed class OnSqlite(DeploymentServers.OnSqlite servers)
-        : DeploymentRollbackTests(servers), IClassFixture<DeploymentServers.OnSqlite>;
+    [Collection(WithSqliteDeployments.Name)]
+    public sealed class OnSqlite(DeploymentServers.OnSqlite servers) : DeploymentRollbackTests(servers);
 }

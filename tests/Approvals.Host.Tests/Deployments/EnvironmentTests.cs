@@ -6,7 +6,8 @@ using static Approvals.Host.Tests.Deployments.DeploymentServers;
 namespace Approvals.Host.Tests.Deployments;
 
 /// <summary>The environment of the policy and the service of the request are one group.</summary>
-public sealed class EnvironmentTests(DeploymentServers.OnPostgres servers) : IClassFixture<DeploymentServers.OnPostgres>
+[Collection(WithPostgresDeployments.Name)]
+public sealed class EnvironmentTests(DeploymentServers.OnPostgres servers)
 {
     private readonly ServiceDeployments shop = new(servers);
 

@@ -391,8 +391,9 @@ public abstract class OverviewTests(DeploymentServers servers)
     private async Task<string> ServicePageAsync(User reader) =>
         (await servers.Two.GetAsync(reader, $"/deployments?service={shop.Service}")).Expect(200).Text;
 
-    public sealed class OnPostgres(DeploymentServers.OnPostgres servers)
-        : OverviewTests(servers), IClassFixture<DeploymentServers.OnPostgres>;
+    [Collection(WithPostgresDeployments.Name)]
+    public sealed class OnPostgres(DeploymentServers.OnPostgres servers) : OverviewTests(servers);
 
-    public sealed class OnSqlite(DeploymentServers.OnSqlite servers) : OverviewTests(servers), IClassFixture<DeploymentServers.OnSqlite>;
+    [Collection(WithSqliteDeployments.Name)]
+    public sealed class OnSqlite(DeploymentServers.OnSqlite servers) : OverviewTests(servers);
 }

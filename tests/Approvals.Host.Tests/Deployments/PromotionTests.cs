@@ -219,8 +219,9 @@ public abstract class PromotionTests(DeploymentServers servers)
     private async Task ExpectRejectionAsync(int commit, string finding) => ReasonOf(await shop.AskAsync(Promoted, commit))
         .ShouldBe($"Commit {Support.Sources.IdOf(commit)[..7]} of {shop.Service} {finding}. {Rule}");
 
-    public sealed class OnPostgres(DeploymentServers.OnPostgres servers)
-        : PromotionTests(servers), IClassFixture<DeploymentServers.OnPostgres>;
+    [Collection(WithPostgresDeployments.Name)]
+    public sealed class OnPostgres(DeploymentServers.OnPostgres servers) : PromotionTests(servers);
 
-    public sealed class OnSqlite(DeploymentServers.OnSqlite servers) : PromotionTests(servers), IClassFixture<DeploymentServers.OnSqlite>;
+    [Collection(WithSqliteDeployments.Name)]
+    public sealed class OnSqlite(DeploymentServers.OnSqlite servers) : PromotionTests(servers);
 }

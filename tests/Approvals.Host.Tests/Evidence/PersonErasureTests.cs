@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Approvals.Application.PersonalData;
 using Approvals.Host.Tests.Accounts;
-using Approvals.Host.Tests.TwoPerson;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -65,20 +64,6 @@ public sealed class PersonErasureTests(EvidenceSite site) : IClassFixture<Eviden
 
         static (int, int) CountsOf(JsonElement erasure) =>
             (erasure.GetProperty("erased").GetInt32(), erasure.GetProperty("pseudonymized").GetInt32());
-    }
-
-    [Fact]
-    public async Task Administration_request_shows_how_many_requests_are_erased()
-    {
-        var admin = new AdminSite();
-        await admin.InitializeAsync();
-        await using var server = admin.Site;
-        var created = await admin.PostAsync(Rita, "/api/approvals", new { title = "Deploy" });
-        await admin.PostAsync(Rita, $"/api/approvals/{created.Json.GetProperty("id")}/cancel");
-
-        var refusal = await admin.PostAsync(AdminSite.Olga, "/api/people/rita@example.com/erase", Reason);
-
-        refusal.Json.GetProperty("approval").GetProperty("description").GetString()!.ShouldContain("the content of 1 request.");
     }
 
     [Fact]

@@ -1,12 +1,12 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Approvals.Host.Tests.Redeeming;
 using Approvals.Host.Tests.Support.Services;
 
 namespace Approvals.Host.Tests.Freezes;
 
 /// <summary>The operator uses one node and everyone else another, so that an answer from an outdated cache fails a test.</summary>
-public sealed class FreezeApiTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemTests.Nodes>, IAsyncLifetime
+[Collection(WithTokenIssuingNodes.Name)]
+public sealed class FreezeApiTests(TokenIssuingNodes nodes) : IAsyncLifetime
 {
     private static readonly User Root = User.Of("root@company.com", ["operator"]);
     private static readonly User Ann = User.Approver("ann@company.com");

@@ -1,12 +1,12 @@
 using System.Text.Json;
-using Approvals.Host.Tests.Redeeming;
 using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Freezes;
 
 /// <summary>The operator uses one node and everyone else another. Each test freezes only its own policy.</summary>
-public sealed class FreezeScheduleApiTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemTests.Nodes>, IAsyncLifetime
+[Collection(WithTokenIssuingNodes.Name)]
+public sealed class FreezeScheduleApiTests(TokenIssuingNodes nodes) : IAsyncLifetime
 {
     private const string Route = "/api/freeze-schedules";
 

@@ -3,6 +3,7 @@ using Approvals.Host.Tests.Support.Services;
 namespace Approvals.Host.Tests.GitHub;
 
 /// <summary>An approval covers only the runs that its approvers could have known about.</summary>
+[Collection(WithGitHubSite.Name)]
 [Trait("Tier", "CI")]
 public sealed class ApprovalScopeTests(GitHubSite site) : DeploymentScenario(site)
 {

@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.GitHub;
 
 /// <summary>Gives each test a repository and a commit, and finds the requests about them.</summary>
-public abstract class DeploymentScenario(GitHubSite site) : IClassFixture<GitHubSite>, IAsyncLifetime
+public abstract class DeploymentScenario(GitHubSite site) : IAsyncLifetime
 {
     private protected static readonly User Root = User.Of("root@company.com", ["operator"]);
     private protected static readonly User Ann = User.Approver("ann@company.com");

@@ -5,6 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.GitHub;
 
 /// <summary>Deployments at GitHub wait for people, whatever gets lost on the way.</summary>
+[Collection(WithGitHubSite.Name)]
 public sealed class DeploymentTests(GitHubSite site) : DeploymentScenario(site)
 {
     [Fact]

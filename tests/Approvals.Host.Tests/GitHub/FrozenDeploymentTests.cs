@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.GitHub;
 
 [Trait("Tier", "CI")]
-public sealed class FrozenDeploymentTests(GitHubSite site) : DeploymentScenario(site)
+public sealed class FrozenDeploymentTests(GitHubSite site) : DeploymentScenario(site), IClassFixture<GitHubSite>
 {
     private string? freeze;
 

@@ -4,6 +4,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.GitHub;
 
 /// <summary>A delayed, retried or repeated delivery never lets a deployment use a revoked or expired approval.</summary>
+[Collection(WithGitHubSite.Name)]
 [Trait("Tier", "CI")]
 public sealed class LapsedApprovalTests(GitHubSite site) : DeploymentScenario(site)
 {

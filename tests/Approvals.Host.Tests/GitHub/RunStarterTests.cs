@@ -2,7 +2,7 @@ namespace Approvals.Host.Tests.GitHub;
 
 /// <summary>Users cannot approve a run that they started or re-ran.</summary>
 [Trait("Tier", "CI")]
-public sealed class RunStarterTests(GitHubSite site) : DeploymentScenario(site)
+public sealed class RunStarterTests(GitHubSite site) : DeploymentScenario(site), IClassFixture<GitHubSite>
 {
     [Fact]
     public async Task Neither_the_actor_nor_the_triggering_actor_can_vote_or_finds_the_request_in_their_inbox()

@@ -5,8 +5,9 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.GitHub;
 
 /// <summary>Which webhook deliveries the service accepts, and which it fetches again.</summary>
+[Collection(WithGitHubSite.Name)]
 [Trait("Tier", "CI")]
-public sealed class WebhookDeliveryTests(GitHubSite site) : IClassFixture<GitHubSite>
+public sealed class WebhookDeliveryTests(GitHubSite site)
 {
     private static readonly User Root = User.Of("root@company.com", ["operator"]);
 

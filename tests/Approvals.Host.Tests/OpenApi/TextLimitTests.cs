@@ -5,7 +5,8 @@ using Approvals.Host.Tests.Support.Services;
 namespace Approvals.Host.Tests.OpenApi;
 
 /// <summary>Sends a long text in each field of each body that the OpenAPI document describes, and compares the refusal with the document.</summary>
-public sealed partial class TextLimitTests
+[Collection(WithApiContract.Name)]
+public sealed partial class TextLimitTests(SqliteServices services)
 {
     private static readonly User Root = User.Of("root@company.com", ["operator", "requester", "approver"]);
 
@@ -16,8 +17,7 @@ public sealed partial class TextLimitTests
     [Trait("Tier", "CI")]
     public async Task OpenApi_document_has_the_length_of_every_text_that_the_service_limits()
     {
-        await using var service = new Service("sqlite", null);
-        var document = JsonNode.Parse(await service.Client.GetStringAsync("/openapi/v1.json"))!;
+        var document = JsonNode.Parse(await services.One.Client.GetStringAsync("/openapi/v1.json"))!;
         var limited = new List<(string Field, string Limit, string? Described)>();
 
         foreach (var (route, calls) in document["paths"]!.AsObject())
@@ -27,7 +27,7 @@ public sealed partial class TextLimitTests
             {
                 foreach (var text in TextsIn(call!["requestBody"]?["content"]?["application/json"]?["schema"], []))
                 {
-                    var answer = await service.SendAsync(Root, HttpMethod.Parse(method), path, text.Body);
+                    var answer = await services.One.SendAsync(Root, HttpMethod.Parse(method), path, text.Body);
                     if (Limit().Match(answer.Text) is { Success: true } limit)
                         limited.Add(($"{route} {text.Field}", limit.Value, text.MaxLength));
                 }

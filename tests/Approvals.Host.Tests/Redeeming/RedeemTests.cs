@@ -4,17 +4,15 @@ using Approvals.Domain.NamedPolicies;
 using Approvals.Host.Tests.Support;
 using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
+using static Approvals.Host.Tests.Support.Services.TokenIssuingNodes;
 
 namespace Approvals.Host.Tests.Redeeming;
 
 /// <summary>The exchange of approvals for tokens, on two nodes.</summary>
+[Collection(WithTokenIssuingNodes.Name)]
 [Trait("Tier", "CI")]
-public sealed class RedeemTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemTests.Nodes>
+public sealed class RedeemTests(TokenIssuingNodes nodes)
 {
-    private const string Issuer = "https://approvals.company.com/gate";
-
-    private static readonly User Ci = new("ci", "ak_of_the_program_that_asks_in_these_tests");
-    private static readonly User Other = new("other", "ak_of_another_program_in_these_tests_____");
     private static readonly User Ann = User.Approver("ann@company.com");
     private static readonly User Root = User.Of("root@company.com", ["operator"]);
 
@@ -266,29 +264,5 @@ public sealed class RedeemTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemT
         var approval = await AskAsync(policy);
         (await approval.Post(Root, "/override", new { outcome = "approved", reason = "Incident" })).Expect(200);
         return approval;
-    }
-
-    /// <summary>Two nodes on PostgreSQL, at an address with a path.</summary>
-    public sealed class Nodes : SharedServices, IDisposable
-    {
-        private readonly string keyFile = Path.GetTempFileName();
-
-        public (string Key, string Value)[] Settings =>
-        [
-            ("PublicUrl", Issuer + "/"), ("DataProtection:KeyFile", keyFile),
-            ("Auth:ApiKeys:0:Key", Ci.Token), ("Auth:ApiKeys:0:Name", Ci.Name), ("Auth:ApiKeys:0:Roles:0", "requester"),
-            ("Auth:ApiKeys:1:Key", Other.Token), ("Auth:ApiKeys:1:Name", Other.Name), ("Auth:ApiKeys:1:Roles:0", "requester"),
-        ];
-
-        public override async Task InitializeAsync()
-        {
-            await File.WriteAllTextAsync(keyFile, "a key file of the tests with more than 32 bytes");
-            var database = await PreparedDatabase.OnPostgresAsync();
-            (One, Two) = (new Service("postgres", database, Settings), new Service("postgres", database, Settings));
-            _ = One.Client;
-            _ = Two.Client;
-        }
-
-        public void Dispose() => File.Delete(keyFile);
     }
 }

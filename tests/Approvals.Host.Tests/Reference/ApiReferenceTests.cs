@@ -1,15 +1,16 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Approvals.Host.Tests.OpenApi;
 using Approvals.Host.Tests.Support.Services;
 using Approvals.Http.Errors;
-using Approvals.Storage;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Reference;
 
 /// <summary>Generates the tables in <c>docs/reference/api.md</c> from the OpenAPI document and the error codes.</summary>
-public sealed class ApiReferenceTests
+[Collection(WithApiContract.Name)]
+public sealed class ApiReferenceTests(SqliteServices services)
 {
     private static readonly Dictionary<ErrorKind, string> Remedies = new()
     {
@@ -67,8 +68,7 @@ public sealed class ApiReferenceTests
     public async Task Page_is_up_to_date()
     {
         ErrorKind.All.Except(Remedies.Keys).ShouldBeEmpty("say in Remedies what a caller should do about these errors");
-        await using var service = new Service(DatabaseOptions.Sqlite, null);
-        var document = JsonNode.Parse(await service.Client.GetStringAsync("/openapi/v1.json"))!;
+        var document = JsonNode.Parse(await services.One.Client.GetStringAsync("/openapi/v1.json"))!;
         var whole = JsonSerializer.SerializeToElement(document);
         var endpoints =
             from path in document["paths"]!.AsObject()

@@ -1,13 +1,15 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Approvals.Api.OpenApi;
+using Approvals.Host.Tests.OpenApi;
 using Approvals.Host.Tests.Support;
 using Approvals.Host.Tests.Support.Services;
 
 namespace Approvals.Host.Tests.Reference;
 
 /// <summary>A reader of the OpenAPI document needs no other source.</summary>
-public sealed partial class OpenApiCompletenessTests(SqliteServices services) : IClassFixture<SqliteServices>, IAsyncLifetime
+[Collection(WithApiContract.Name)]
+public sealed partial class OpenApiCompletenessTests(SqliteServices services) : IAsyncLifetime
 {
     private string text = "";
     private JsonNode document = null!;

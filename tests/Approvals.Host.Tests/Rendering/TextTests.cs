@@ -9,11 +9,11 @@ namespace Approvals.Host.Tests.Rendering;
 
 /// <summary>Texts that users enter. The API refuses them or stores them, and every page marks the hidden characters in them.</summary>
 [Trait("Tier", "CI")]
-public sealed partial class TextTests(TextTests.SharedService shared) : IClassFixture<TextTests.SharedService>
+public sealed partial class TextTests(SqliteServices shared) : IClassFixture<SqliteServices>
 {
     private static readonly User Ann = User.Of("ann@example.com", ["approver"], "Security Team");
     private static readonly User Operator = User.Of("ops@example.com", ["operator"]);
-    private readonly Service service = shared.Service;
+    private readonly Service service = shared.One;
 
     /// <summary>Each test has its own requester, so that the lists that it reads have its request and not those of all other tests.</summary>
     private readonly User ci = User.Of($"ci-{Guid.NewGuid():N}@example.com", ["requester"]);
@@ -204,13 +204,4 @@ public sealed partial class TextTests(TextTests.SharedService shared) : IClassFi
 
     [GeneratedRegex(@"\s+", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Spaces();
-
-    public sealed class SharedService : IAsyncLifetime
-    {
-        public Service Service { get; } = new("sqlite", null, ("RateLimits:PermitsPerMinute", "10000000"));
-
-        public Task InitializeAsync() => Task.CompletedTask;
-
-        public async Task DisposeAsync() => await Service.DisposeAsync();
-    }
 }

@@ -1,8 +1,6 @@
 using System.Net;
-using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Review;
@@ -10,8 +8,9 @@ namespace Approvals.Host.Tests.Review;
 /// <summary>
 /// How the page, the panel and the embedded card show the context of an approval, and its changes since the last approved request of the same workflow and job.
 /// </summary>
+[Collection(WithContextSite.Name)]
 [Trait("Tier", "CI")]
-public sealed partial class ContextTests(ContextTests.SharedService service) : IClassFixture<ContextTests.SharedService>
+public sealed partial class ContextTests(ContextSite service)
 {
     private static readonly string Ci = Tokens.Create("ci@company.com", ["requester"], []);
     private static readonly string Ann = Tokens.Create("ann@company.com", ["approver"], []);
@@ -318,32 +317,4 @@ public sealed partial class ContextTests(ContextTests.SharedService service) : I
 
     [GeneratedRegex(@" \((?<label>[a-z ]+)\)$", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex LabelOf();
-
-    /// <summary>One service with its own database, for all tests of this class.</summary>
-    public sealed class SharedService : IAsyncLifetime
-    {
-        private readonly BrowserTestHost site = BrowserTestHost.Start(("RateLimits:PermitsPerMinute", "100000"));
-        private readonly BrowserClient client;
-
-        public SharedService() => client = site.Visitor();
-
-        public Task InitializeAsync() => Task.CompletedTask;
-
-        public async Task DisposeAsync()
-        {
-            client.Dispose();
-            await site.DisposeAsync();
-        }
-
-        public Task<BrowserResponse> GetAsync(string token, string path, params (string Name, string Value)[] headers) =>
-            client.GetAsync(path, [("Authorization", "Bearer " + token), ("Accept", "text/html"), .. headers]);
-
-        public async Task<BrowserResponse> PostAsync(string token, string path, string body)
-        {
-            using var content = new StringContent(body, Encoding.UTF8, "application/json");
-            var answer = await client.SendAsync(HttpMethod.Post, path, content, ("Authorization", "Bearer " + token));
-            answer.Status.ShouldBeInRange(200, 299, answer.Text);
-            return answer;
-        }
-    }
 }

@@ -1,11 +1,11 @@
 using System.Text.Json;
-using Approvals.Host.Tests.Redeeming;
 using Approvals.Host.Tests.Support.Services;
 
 namespace Approvals.Host.Tests.Starting;
 
 /// <summary>Attempts, starts without a claim, and nested gates. Starts and results use different nodes.</summary>
-public sealed class AttemptApiTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemTests.Nodes>
+[Collection(WithTokenIssuingNodes.Name)]
+public sealed class AttemptApiTests(TokenIssuingNodes nodes)
 {
     private static readonly User Root = User.Of("root@company.com", ["operator"]);
     private static readonly User Ann = User.Approver("ann@company.com");

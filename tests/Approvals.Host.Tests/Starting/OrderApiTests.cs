@@ -1,5 +1,4 @@
 using Approvals.Actors.Changes;
-using Approvals.Host.Tests.Redeeming;
 using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -7,7 +6,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Starting;
 
 /// <summary>The two requesters use different nodes, so that an answer from an outdated group fails a test.</summary>
-public sealed class OrderApiTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemTests.Nodes>, IAsyncLifetime
+[Collection(WithTokenIssuingNodes.Name)]
+public sealed class OrderApiTests(TokenIssuingNodes nodes) : IAsyncLifetime
 {
     private static readonly User Root = User.Of("root@company.com", ["operator"]);
     private static readonly User Ann = User.Approver("ann@company.com");

@@ -1,12 +1,12 @@
 using System.Text.Json;
-using Approvals.Host.Tests.Redeeming;
 using Approvals.Host.Tests.Support;
 using Approvals.Host.Tests.Support.Services;
 
 namespace Approvals.Host.Tests.Starting;
 
 /// <summary>The server chooses the comparison to show. The CLI's tests check the comparisons themselves against Git.</summary>
-public sealed class ShippedChangesTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemTests.Nodes>
+[Collection(WithTokenIssuingNodes.Name)]
+public sealed class ShippedChangesTests(TokenIssuingNodes nodes)
 {
     private static readonly User Root = User.Of("root@company.com", ["operator"]);
     private static readonly User Ci = User.Of("ci@company.com", ["requester"]);

@@ -1,15 +1,15 @@
 using System.Text.Json;
-using Approvals.Host.Tests.Redeeming;
 using Approvals.Host.Tests.Support;
 using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Starting;
 
-public sealed class SourceApiTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemTests.Nodes>
+[Collection(WithTokenIssuingNodes.Name)]
+public sealed class SourceApiTests(TokenIssuingNodes nodes)
 {
     private static readonly User Root = User.Of("root@company.com", ["operator"]);
-    private static readonly User Ci = User.Of("ci@company.com", ["requester"]);
+    private static readonly User Ci = User.Of("source-ci@company.com", ["requester"]);
     private static readonly User Ann = User.Approver("ann@company.com");
     private static readonly string[] Approvers = ["user:ann@company.com"];
 

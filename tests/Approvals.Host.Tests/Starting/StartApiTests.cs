@@ -2,7 +2,6 @@ using System.Text.Json.Nodes;
 using Approvals.Actors.Changes;
 using Approvals.Application.Reading;
 using Approvals.Application.Review;
-using Approvals.Host.Tests.Redeeming;
 using Approvals.Host.Tests.Support.Services;
 using Approvals.Testing;
 using Microsoft.Extensions.DependencyInjection;
@@ -10,7 +9,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Starting;
 
 /// <summary>The requester uses one node and everyone else another, so that an answer from an outdated state fails a test.</summary>
-public sealed class StartApiTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemTests.Nodes>, IAsyncLifetime
+[Collection(WithTokenIssuingNodes.Name)]
+public sealed class StartApiTests(TokenIssuingNodes nodes) : IAsyncLifetime
 {
     private static readonly User Root = User.Of("root@company.com", ["operator"]);
     private static readonly User Ann = User.Approver("ann@company.com");

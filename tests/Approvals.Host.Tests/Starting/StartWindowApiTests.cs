@@ -1,11 +1,11 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Approvals.Host.Tests.Redeeming;
 using Approvals.Host.Tests.Support.Services;
 
 namespace Approvals.Host.Tests.Starting;
 
-public sealed class StartWindowApiTests(RedeemTests.Nodes nodes) : IClassFixture<RedeemTests.Nodes>
+[Collection(WithTokenIssuingNodes.Name)]
+public sealed class StartWindowApiTests(TokenIssuingNodes nodes)
 {
     private const long Hour = 3_600_000;
 

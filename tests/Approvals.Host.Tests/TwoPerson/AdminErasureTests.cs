@@ -7,8 +7,9 @@ using static Approvals.Host.Tests.TwoPerson.AdminSite;
 namespace Approvals.Host.Tests.TwoPerson;
 
 /// <summary>Administration requests quote requests and people, so an erasure must reach them too.</summary>
+[Collection(WithAdminSite.Name)]
 [Trait("Tier", "CI")]
-public sealed class AdminErasureTests(AdminSite admin) : IClassFixture<AdminSite>
+public sealed class AdminErasureTests(AdminSite admin)
 {
     private static readonly string Ci = Tokens.Create("ci", ["requester"], []);
     private static readonly object Reason = new { reason = "Asked to be forgotten." };
@@ -102,6 +103,18 @@ public sealed class AdminErasureTests(AdminSite admin) : IClassFixture<AdminSite
         fresh.ShouldNotBe(RequestOf(refusal));
         RequestOf(await admin.PostAsync(Olga, RequestOf(refusal) + "/apply")).ShouldBe(fresh);
         (await successor.GetAsync("/api/me")).Text.ShouldContain("twin@example.com");
+    }
+
+    [Fact]
+    public async Task Administration_request_shows_how_many_requests_are_erased()
+    {
+        var rita = Tokens.Create("rita@example.com", ["requester"], []);
+        var created = await admin.PostAsync(rita, "/api/approvals", new { title = "Deploy" });
+        await admin.PostAsync(rita, $"/api/approvals/{created.Json.GetProperty("id")}/cancel");
+
+        var refusal = await admin.PostAsync(Olga, "/api/people/rita@example.com/erase", Reason);
+
+        refusal.Json.GetProperty("approval").GetProperty("description").GetString()!.ShouldContain("the content of 1 request.");
     }
 
     /// <summary>This test has its own server, because the pending requests of other tests name every admin approver.</summary>

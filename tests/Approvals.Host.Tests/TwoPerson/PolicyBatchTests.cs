@@ -6,8 +6,9 @@ using static Approvals.Host.Tests.TwoPerson.AdminSite;
 
 namespace Approvals.Host.Tests.TwoPerson;
 
+[Collection(WithAdminSite.Name)]
 [Trait("Tier", "CI")]
-public sealed class PolicyBatchTests(AdminSite admin) : IClassFixture<AdminSite>
+public sealed class PolicyBatchTests(AdminSite admin)
 {
     [Fact]
     public async Task Moving_a_requester_between_two_policies_is_one_request_and_one_transaction()
@@ -26,7 +27,8 @@ public sealed class PolicyBatchTests(AdminSite admin) : IClassFixture<AdminSite>
         entries.ShouldBe("2 1");
         (await admin.ReadAsync("/api/policies/next")).ToString().ShouldContain("service:ci");
         var changes = await new Evidence.EvidenceSite { Site = admin.Site }.RowsAsync("changes.csv");
-        changes.TakeLast(2).Select(row => $"{row["subject"]} {row["proposedBy"]} {row["approvedBy"]}").ShouldBe(
+        var ofPolicies = changes.Where(row => row["subject"].StartsWith("policy:", StringComparison.Ordinal));
+        ofPolicies.TakeLast(2).Select(row => $"{row["subject"]} {row["proposedBy"]} {row["approvedBy"]}").ShouldBe(
             ["policy:next user:olga@example.com user:sam@example.com", "policy:old user:olga@example.com user:sam@example.com"]);
     }
 

@@ -4,8 +4,9 @@ using static Approvals.Host.Tests.TwoPerson.AdminSite;
 
 namespace Approvals.Host.Tests.TwoPerson;
 
+[Collection(WithAdminSite.Name)]
 [Trait("Tier", "CI")]
-public sealed class ProtectedEnvironmentTests(AdminSite admin) : IClassFixture<AdminSite>
+public sealed class ProtectedEnvironmentTests(AdminSite admin)
 {
     private static readonly string Ci = Tokens.Create("ci", ["requester"], []);
 
