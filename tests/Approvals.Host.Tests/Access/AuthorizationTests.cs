@@ -242,20 +242,20 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
         foreach (var route in RoutesOf(service))
         {
             table.Append(CultureInfo.InvariantCulture, $"\n{route,-48}");
-            var onlyReads = route.StartsWith("GET ", StringComparison.Ordinal);
+            var mayChange = MayChangeApproval(route);
             foreach (var (name, user) in callers)
             {
                 var status = await StatusAsync(route, name, user, approval);
                 status.ShouldBeLessThan(500, $"{name}, {state}: {route}");
                 table.Append(CultureInfo.InvariantCulture, $"{status,10}");
-                if (!onlyReads && !await IsUnchangedAsync(approval))
+                if (mayChange && !await IsUnchangedAsync(approval))
                 {
                     status.ShouldBeLessThan(400, $"{name}, {state}: {route} changed the approval");
                     approval = await CreateAsync();
                 }
             }
 
-            if (onlyReads)
+            if (!mayChange)
                 (await IsUnchangedAsync(approval)).ShouldBeTrue($"{state}: {route} changed the approval");
         }
 
@@ -276,6 +276,10 @@ public abstract partial class AuthorizationTests(bool isDecided) : IAsyncLifetim
             statuses.ShouldBe([.. row[route.Length..].Split(' ', StringSplitOptions.RemoveEmptyEntries)], route);
         }
     }
+
+    /// <summary>No caller may change the approval through any other route, so one check after the last caller is enough there.</summary>
+    private static bool MayChangeApproval(string route) =>
+        !route.StartsWith("GET ", StringComparison.Ordinal) && route.Contains("/approvals/", StringComparison.Ordinal);
 
     /// <summary>The golden file has one table for each state of the approval, and an empty line after each table.</summary>
     private void CompareWithGolden(string table)

@@ -17,11 +17,7 @@ public sealed class WholeStateTests : IAsyncLifetime
     private readonly EvidenceSite site = new();
     private readonly Queue<Func<Task>> beforeLogReads = new();
 
-    public Task InitializeAsync()
-    {
-        site.Site = new(BrowserTestHost.StartIn("Production", services => services.Decorate<IApprovalReader>(Intercept), []));
-        return Task.CompletedTask;
-    }
+    public Task InitializeAsync() => Task.CompletedTask;
 
     public Task DisposeAsync() => site.DisposeAsync();
 
@@ -29,7 +25,6 @@ public sealed class WholeStateTests : IAsyncLifetime
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Commented_collected_revoked_and_pseudonymized_requests_have_receipts(string provider)
     {
-        await site.DisposeAsync();
         site.Site = await LocalSite.StartAsync(provider);
         await CommentAsync(await ApproveAsync("ann"));
         await site.PostAsync(Root, await ApproveAsync("ann") + "/collect");
@@ -44,6 +39,7 @@ public sealed class WholeStateTests : IAsyncLifetime
     [Fact]
     public async Task Events_during_the_export_are_in_the_receipt_and_in_the_history()
     {
+        site.Site = new(BrowserTestHost.StartIn("Production", services => services.Decorate<IApprovalReader>(Intercept), []));
         var request = await ApproveAsync("ann");
         beforeLogReads.Enqueue(() => CommentAsync(request));
         beforeLogReads.Enqueue(() => CommentAsync(request));
@@ -64,6 +60,7 @@ public sealed class WholeStateTests : IAsyncLifetime
     [InlineData("state = json_set(state, '$.version', 3)", "not-verified")]
     public async Task State_that_differs_from_its_events_has_no_receipt(string change, string problem)
     {
+        site.Site = await LocalSite.StartAsync("sqlite");
         await CommentAsync(await ApproveAsync("ann"));
 
         await site.Site.SqlAsync($"UPDATE approval_requests SET {change}");

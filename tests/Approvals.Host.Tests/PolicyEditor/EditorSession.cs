@@ -40,9 +40,9 @@ internal sealed partial class EditorSession(BrowserClient root, string name) : I
     public async Task SaveAsync(params (string Name, string Value)[] typed)
     {
         await ClickAsync("review", typed);
-        Page.Status.ShouldBe(200, Text);
+        ShouldHaveStatus(200);
         await ClickAsync("save");
-        Page.Status.ShouldBe(303, Text);
+        ShouldHaveStatus(303);
     }
 
     /// <returns>Null if the browser would not send the field.</returns>
@@ -66,6 +66,13 @@ internal sealed partial class EditorSession(BrowserClient root, string name) : I
             .Select(member => KeyValuePair.Create(member.Key, WithoutNulls(member.Value)))),
         _ => node?.DeepClone(),
     };
+
+    /// <summary>Extracts the text only for a failure, because the page is large.</summary>
+    private void ShouldHaveStatus(int expected)
+    {
+        if (Page.Status != expected)
+            Page.Status.ShouldBe(expected, Text);
+    }
 
     [GeneratedRegex(@"<[^>]*\sautofocus[^>]*>", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Autofocus();

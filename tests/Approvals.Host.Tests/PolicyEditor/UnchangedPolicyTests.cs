@@ -8,8 +8,9 @@ using Approvals.Web.PolicyEditor;
 namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>Saving a policy in the editor without an edit keeps its rules and its version.</summary>
+/// <remarks>The class has its own server, because its policies bind requesters whom other tests use.</remarks>
 [Trait("Tier", "CI")]
-public sealed class UnchangedPolicyTests
+public sealed class UnchangedPolicyTests(SharedBrowserTestHost server) : IClassFixture<SharedBrowserTestHost>
 {
     private const string Api = "/api/policies/unchanged";
 
@@ -28,10 +29,9 @@ public sealed class UnchangedPolicyTests
             .Where(policy => ExampleRunner.Failures(policy, new RequestDefaults()).Count == 0)
             .Select(PolicyJson.Write));
 
-    private static async Task ShouldKeepAsync(IEnumerable<string> documents)
+    private async Task ShouldKeepAsync(IEnumerable<string> documents)
     {
-        await using var site = BrowserTestHost.Start();
-        var root = await site.SignedInAsync("root@company.com", "operator");
+        var root = await server.Site.SignedInAsync("root@company.com", "operator");
         using var editor = new EditorSession(root, "unchanged");
         var distinct = documents.Distinct(StringComparer.Ordinal).ToList();
         distinct.ShouldNotBeEmpty();
