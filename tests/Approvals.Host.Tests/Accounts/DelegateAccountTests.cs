@@ -1,3 +1,4 @@
+using Approvals.Host.Tests.Support;
 using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using static Approvals.Host.Tests.Accounts.LocalSite;
@@ -6,45 +7,51 @@ namespace Approvals.Host.Tests.Accounts;
 
 /// <summary>The out-of-office delegate of a user who has a local account.</summary>
 [Trait("Tier", "CI")]
-public sealed class DelegateAccountTests
+[Collection(WithLocalSite.Name)]
+public sealed class DelegateAccountTests(SharedLocalSite shared)
 {
     public static TheoryData<string> Databases => Providers;
+
+    private string Ann { get; } = Unique.Email("ann");
+
+    private string Bob { get; } = Unique.Email("bob");
 
     [Fact]
     public async Task Name_without_an_account_is_refused_unless_the_absence_has_ended()
     {
-        await using var site = await StartAsync("sqlite");
-        using var ann = await site.JoinAsync("ann@example.com", ["approver"]);
-        using var bob = await site.JoinWithFullNameAsync("bob@example.com", "Bob Ruiz");
+        var site = await shared.OnAsync("sqlite");
+        using var ann = await site.JoinAsync(Ann, ["approver"]);
+        using var bob = await site.JoinWithFullNameAsync(Bob, "Bob Marsh");
 
         foreach (var start in (string[])["2020", "2098"])
         {
-            var refused = await SaveAsync(ann, "bob", start);
+            var refused = await SaveAsync(ann, Unique.LocalPartOf(Bob), start);
             refused.VisibleText().ShouldContain("No active account has this name.");
             (await ann.SubmitAsync(refused, "/settings")).Status.ShouldBe(422);
         }
 
         (await ann.GetAsync("/api/preferences")).Text.ShouldNotContain("bob");
-        (await SaveAsync(ann, "bob", "2020", "2021")).Status.ShouldBe(303);
+        (await SaveAsync(ann, Unique.LocalPartOf(Bob), "2020", "2021")).Status.ShouldBe(303);
     }
 
     [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Full_name_selects_an_account_if_only_one_has_it(string provider)
     {
-        await using var site = await StartAsync(provider);
-        using var ann = await site.JoinWithFullNameAsync("ann@example.com", "Ann Lee");
-        using var bob = await site.JoinWithFullNameAsync("bob@example.com", "Bob Ruiz");
-        using var eva = await site.JoinWithFullNameAsync("eva@example.com", "Éva Öst");
+        var site = await shared.OnAsync(provider);
+        using var ann = await site.JoinWithFullNameAsync(Ann, "Ann Lee");
+        using var bob = await site.JoinWithFullNameAsync(Bob, "Bob Ruiz");
+        var evaName = Unique.Email("eva");
+        using var eva = await site.JoinWithFullNameAsync(evaName, "Éva Öst");
 
-        foreach (var (typed, account) in ((string, string)[])[("Bob Ruiz", "bob"), ("Éva Öst", "eva"), ("bob ruiz", "bob")])
+        foreach (var (typed, account) in ((string, string)[])[("Bob Ruiz", Bob), ("Éva Öst", evaName), ("bob ruiz", Bob)])
         {
             (await SaveAsync(ann, typed)).Status.ShouldBe(303, typed);
-            (await ann.GetAsync("/api/preferences")).Text.ShouldContain($"user:{account}@example.com");
+            (await ann.GetAsync("/api/preferences")).Text.ShouldContain("user:" + account);
         }
 
         (await SaveAsync(ann, "Ann Lee")).VisibleText().ShouldContain("cannot be your own delegate");
-        using var namesake = await site.JoinWithFullNameAsync("ruiz@example.com", "Bob Ruiz");
+        using var namesake = await site.JoinWithFullNameAsync(Unique.Email("ruiz"), "Bob Ruiz");
         (await SaveAsync(ann, "Bob Ruiz")).VisibleText().ShouldContain("Several people have this name.");
     }
 

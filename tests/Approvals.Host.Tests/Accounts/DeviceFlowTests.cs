@@ -1,21 +1,23 @@
 using System.Diagnostics;
 using Approvals.Host.Tests.Deploy;
+using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 using static Approvals.Host.Tests.Accounts.LocalSite;
 
 namespace Approvals.Host.Tests.Accounts;
 
-public sealed class DeviceFlowTests
+[Collection(WithLocalSite.Name)]
+public sealed class DeviceFlowTests(SharedLocalSite shared)
 {
-    private const string Ann = "ann@example.com";
-
     public static TheoryData<string> Databases => Providers;
+
+    private string Ann { get; } = Unique.Email("ann");
 
     [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Code_gives_one_token_and_only_after_a_person_has_confirmed_it(string provider)
     {
-        await using var site = await StartAsync(provider);
+        var site = await shared.OnAsync(provider);
         using var ann = await site.JoinAsync(Ann);
         var device = await DeviceClient.StartAsync(site.Host, "vote");
         var typed = device with { UserCode = " " + device.UserCode.ToLowerInvariant().Replace('-', ' ') };
@@ -52,7 +54,7 @@ public sealed class DeviceFlowTests
     [InlineData("192.0.2.7", true)]
     public async Task Warning_appears_only_for_a_CLI_on_another_machine(string address, bool warns)
     {
-        await using var site = await StartAsync("sqlite");
+        var site = await shared.OnAsync("sqlite");
         using var ann = await site.JoinAsync(Ann);
         var device = await DeviceClient.StartAsync(site.Host);
         await site.SqlAsync($"UPDATE device_codes SET address = '{address}'");
@@ -103,7 +105,7 @@ public sealed class DeviceFlowTests
     [Trait("Tier", "CI")]
     public async Task Certified_client_completes_the_flow()
     {
-        await using var site = await StartAsync("sqlite");
+        var site = await shared.OnAsync("sqlite");
         using var ann = await site.JoinAsync(Ann);
         using var client = Process.Start(new ProcessStartInfo("node", ["device-client.mjs", site.Host.Url.AbsoluteUri])
         {

@@ -1,4 +1,5 @@
 using Approvals.Channels.Email;
+using Approvals.Host.Tests.Support;
 using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using static Approvals.Host.Tests.Accounts.LocalSite;
@@ -6,12 +7,14 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 namespace Approvals.Host.Tests.Accounts;
 
 [Trait("Tier", "CI")]
-public sealed class EmailedInvitationTests
+[Collection(WithMailboxSite.Name)]
+public sealed class EmailedInvitationTests(SharedMailboxSite shared)
 {
-    private const string Ann = "ann@example.com";
-    private const string Bob = "bob@example.com";
-
     private readonly Mailbox mailbox = new();
+
+    private string Ann { get; } = Unique.Email("ann");
+
+    private string Bob { get; } = Unique.Email("bob");
 
     [Fact]
     public async Task Link_goes_only_to_the_mailbox_unless_the_operator_asks_for_it()
@@ -45,17 +48,17 @@ public sealed class EmailedInvitationTests
     [InlineData("postgres")]
     public async Task Invitation_of_a_deactivated_user_says_that_it_reactivates_the_account(string provider)
     {
-        await using var site = await StartAsync(provider, mailbox);
+        var site = await shared.OnAsync(provider);
         using var ann = await site.JoinAsync(Ann, ["operator"]);
         using var bob = await site.JoinAsync(Bob, ["approver"]);
         using var visitor = site.Host.Visitor();
         await SubmitAsync(ann, "/people/reset", ("name", Bob));
-        (await mailbox.NextWithoutAnnouncementsAsync()).Text.ShouldContain("requested a password reset");
+        (await shared.Mailbox.NextToAsync(Bob)).Text.ShouldContain("requested a password reset");
 
         (await SubmitAsync(ann, "/people/deactivate", ("name", Bob))).Status.ShouldBe(303);
         await SubmitAsync(ann, "/people/reset", ("name", Bob));
 
-        var mail = await mailbox.NextWithoutAnnouncementsAsync();
+        var mail = await shared.Mailbox.NextToAsync(Bob);
         mail.Text.ShouldContain("reactivate your account");
         mail.Text.ShouldNotContain("ignore");
         var link = Mailbox.LinkIn(mail).AbsolutePath;

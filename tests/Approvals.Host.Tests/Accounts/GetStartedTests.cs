@@ -2,6 +2,7 @@ using System.Net;
 using System.Runtime.InteropServices;
 using System.Text.Json;
 using Approvals.Domain.Principals;
+using Approvals.Host.Tests.Support;
 using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Host.Tests.TwoPerson;
 using Approvals.Testing;
@@ -37,16 +38,6 @@ public sealed class GetStartedTests : IAsyncLifetime
         bob.Dispose();
         await site.DisposeAsync();
         home.Delete(recursive: true);
-    }
-
-    [Fact]
-    public async Task Checklist_links_to_the_template_and_creates_nothing()
-    {
-        var checklist = (await ann.GetAsync("/")).Text;
-        checklist.ShouldContain($"href=\"{Template}\"");
-        checklist.ShouldNotContain(KeyForm);
-        (await ItemsAsync(ann, "/api/policies")).ShouldBeEmpty();
-        FormFields.AllOf((await ann.GetAsync(Template)).Text, "/new-policy").ShouldContain(("approvers-0", ""));
     }
 
     [Fact]
@@ -154,25 +145,6 @@ public sealed class GetStartedTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Checklist_says_that_runners_cannot_reach_a_loopback_URL_and_that_nobody_is_notified()
-    {
-        const string Unreachable = "Hosted runners and other computers can't reach";
-        const string Silent = "approvers won't be notified";
-        await using var team = await StartAsync("sqlite", new Mailbox());
-        using var olga = await team.JoinAsync("olga@example.com", ["operator"]);
-
-        var local = (await ann.GetAsync("/setup")).VisibleText();
-        var connected = (await olga.GetAsync("/setup")).VisibleText();
-
-        local.ShouldContain(Unreachable);
-        local.ShouldContain(Silent);
-        local.ShouldNotContain("Send a test request");
-        connected.ShouldNotContain(Unreachable);
-        connected.ShouldNotContain(Silent);
-        connected.ShouldContain("Send a test request");
-    }
-
-    [Fact]
     public async Task Existing_key_gets_the_command_without_its_secret()
     {
         var key = CodeOf(await CreateKeyAsync(), "new-key");
@@ -245,35 +217,6 @@ public sealed class GetStartedTests : IAsyncLifetime
         CodeOf(await ann.SignInAgainAsync(prompt, Password), "first-request").ShouldContain("APPROVALS_TOKEN=ak_");
     }
 
-    [Fact]
-    public async Task Key_needs_approval_under_two_person_administration()
-    {
-        await using var team = await LocalTeam.StartAsync("sqlite", "user:olga@example.com,user:" + Bob);
-        var olga = await team.JoinAsync("olga", Roles.Operator);
-        var second = await team.JoinAsync("bob", Roles.Approver);
-        await ApproveAsync(await SaveTemplateAsync(olga));
-        await AdminSite.ShowsAsync(olga, "/setup", "Create key");
-
-        var request = await ApproveAsync(await olga.SubmitAsync(await olga.GetAsync("/setup"), "/keys"));
-
-        CodeOf(await SubmitAsync(olga, request + "/apply"), "first-request").ShouldContain("APPROVALS_TOKEN=ak_");
-
-        async Task<string> ApproveAsync(BrowserResponse proposal)
-        {
-            proposal.Status.ShouldBe(303);
-            var path = "/approvals/" + proposal.Header("Location")![^36..];
-            (await second.CallAsync(HttpMethod.Post, $"/api{path}/approve")).Status.ShouldBe(200);
-            return path;
-        }
-    }
-
-    [Fact]
-    public async Task Empty_New_request_page_leads_only_operators_to_the_templates()
-    {
-        (await ann.GetAsync("/approvals/new")).Text.ShouldContain("href=\"/new-policy?from=expense\"");
-        (await bob.GetAsync("/approvals/new")).Text.ShouldNotContain("/new-policy");
-    }
-
     private static async Task<BrowserResponse> SaveTemplateAsync(BrowserClient browser, params (string, string)[] changed)
     {
         (string, string)[] answers = [("approvers-0", Bob), ("action", "save")];
@@ -309,5 +252,78 @@ public sealed class GetStartedTests : IAsyncLifetime
         var path = $"{Path.GetDirectoryName(TestedPrograms.Cli)}:{Environment.GetEnvironmentVariable("PATH")}";
         return await Tool.RunAsync(
             "env", "-i", $"HOME={home.FullName}", $"PATH={path}", $"DOTNET_ROOT={dotnet}", "timeout", "300", "sh", "-eu", file);
+    }
+
+    /// <summary>These tests complete no step of the checklist on the server that they share.</summary>
+    public sealed class BeforeAnyPolicy(SharedLocalSite shared) : IClassFixture<SharedLocalSite>
+    {
+        [Fact]
+        public async Task Checklist_links_to_the_template_and_creates_nothing()
+        {
+            using var ann = await JoinAsync("operator", "approver", "requester");
+            var checklist = (await ann.GetAsync("/")).Text;
+            checklist.ShouldContain($"href=\"{Template}\"");
+            checklist.ShouldNotContain(KeyForm);
+            (await ItemsAsync(ann, "/api/policies")).ShouldBeEmpty();
+            FormFields.AllOf((await ann.GetAsync(Template)).Text, "/new-policy").ShouldContain(("approvers-0", ""));
+        }
+
+        [Fact]
+        public async Task Checklist_says_that_runners_cannot_reach_a_loopback_URL_and_that_nobody_is_notified()
+        {
+            const string Unreachable = "Hosted runners and other computers can't reach";
+            const string Silent = "approvers won't be notified";
+            using var ann = await JoinAsync("operator", "approver", "requester");
+            await using var team = await StartAsync("sqlite", new Mailbox());
+            using var olga = await team.JoinAsync("olga@example.com", ["operator"]);
+
+            var local = (await ann.GetAsync("/setup")).VisibleText();
+            var connected = (await olga.GetAsync("/setup")).VisibleText();
+
+            local.ShouldContain(Unreachable);
+            local.ShouldContain(Silent);
+            local.ShouldNotContain("Send a test request");
+            connected.ShouldNotContain(Unreachable);
+            connected.ShouldNotContain(Silent);
+            connected.ShouldContain("Send a test request");
+        }
+
+        [Fact]
+        public async Task Empty_New_request_page_leads_only_operators_to_the_templates()
+        {
+            using var ann = await JoinAsync("operator", "approver", "requester");
+            using var bob = await JoinAsync("approver", "requester");
+
+            (await ann.GetAsync("/approvals/new")).Text.ShouldContain("href=\"/new-policy?from=expense\"");
+            (await bob.GetAsync("/approvals/new")).Text.ShouldNotContain("/new-policy");
+        }
+
+        [Fact]
+        public async Task Key_needs_approval_under_two_person_administration()
+        {
+            await using var team = await LocalTeam.StartAsync("sqlite", "user:olga@example.com,user:" + Bob);
+            var olga = await team.JoinAsync("olga", Roles.Operator);
+            var second = await team.JoinAsync("bob", Roles.Approver);
+            await ApproveAsync(await SaveTemplateAsync(olga));
+            await AdminSite.ShowsAsync(olga, "/setup", "Create key");
+
+            var request = await ApproveAsync(await olga.SubmitAsync(await olga.GetAsync("/setup"), "/keys"));
+
+            CodeOf(await SubmitAsync(olga, request + "/apply"), "first-request").ShouldContain("APPROVALS_TOKEN=ak_");
+
+            async Task<string> ApproveAsync(BrowserResponse proposal)
+            {
+                proposal.Status.ShouldBe(303);
+                var path = "/approvals/" + proposal.Header("Location")![^36..];
+                (await second.CallAsync(HttpMethod.Post, $"/api{path}/approve")).Status.ShouldBe(200);
+                return path;
+            }
+        }
+
+        private async Task<BrowserClient> JoinAsync(params string[] roles)
+        {
+            var server = await shared.OnAsync("sqlite");
+            return await server.JoinAsync(Unique.Email("user"), roles);
+        }
     }
 }

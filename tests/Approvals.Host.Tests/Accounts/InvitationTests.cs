@@ -11,31 +11,37 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 
 namespace Approvals.Host.Tests.Accounts;
 
-public sealed class InvitationTests
+[Collection(WithLocalSite.Name)]
+public sealed class InvitationTests(SharedLocalSite shared)
 {
-    private const string Bob = "bob@example.com";
-
     public static TheoryData<string> Databases => Providers;
+
+    private string Bob { get; } = Unique.Email("bob");
+
+    private string Ops { get; } = Unique.Name("ops");
 
     [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Link_survives_GET_and_weak_passwords_works_once_and_expires(string provider)
     {
-        await using var site = await StartAsync(provider);
-        var link = await site.InviteAsync(Bob, ["approver"], ["ops"]);
+        var site = await shared.OnAsync(provider);
+        var link = await site.InviteAsync(Bob, ["approver"], [Ops]);
         using var bob = site.Host.Visitor();
         (await bob.GetAsync(link)).Status.ShouldBe(200);
         (await bob.GetAsync(link)).Text.ShouldContain("name=\"password\"");
         (await SubmitAsync(bob, link, ("password", "short"))).Status.ShouldBe(422);
-        ((string)(await site.SqlAsync("SELECT token_digest FROM invitations WHERE person_id IS NOT NULL"))!).ShouldNotContain(link[^40..], Case.Insensitive);
+        var digest = await site.SqlAsync(
+            $"SELECT token_digest FROM invitations WHERE person_id = (SELECT person_id FROM local_accounts WHERE name = 'user:{Bob}')");
+        digest.ShouldBeOfType<string>().ShouldNotContain(link[^40..], Case.Insensitive);
 
         var browsers = Enumerable.Range(0, 4).Select(_ => site.Host.Visitor()).ToList();
         var answers = await Task.WhenAll(browsers.Select(browser => SubmitAsync(browser, link, ("password", Password))));
         answers.Select(answer => answer.Status).Order().ShouldBe([303, 404, 404, 404]);
         (await browsers[Array.FindIndex(answers, answer => answer.Status == 303)].GetAsync("/api/me")).Text
-            .ShouldBe("""{"principal":"user:bob@example.com","roles":["approver"],"groups":["group:ops"]}""");
+            .ShouldBe($$"""{"principal":"user:{{Bob}}","roles":["approver"],"groups":["group:{{Ops}}"]}""");
 
-        var (replaced, late) = (await site.InviteAsync("carl"), await site.InviteAsync("carl"));
+        var carl = Unique.Name("carl");
+        var (replaced, late) = (await site.InviteAsync(carl), await site.InviteAsync(carl));
         (await bob.GetAsync(replaced)).Status.ShouldBe(404);
         await site.AgeAsync("invitations", "expires_at", TimeSpan.FromHours(71));
         (await bob.GetAsync(late)).Status.ShouldBe(200);
@@ -48,9 +54,9 @@ public sealed class InvitationTests
     [MemberData(nameof(Databases))]
     public async Task Reset_ends_sessions_and_marks_votes_on_older_requests(string provider)
     {
-        await using var site = await StartAsync(provider);
-        using var before = await site.JoinAsync(Bob, groups: ["ops"]);
-        var older = await site.AskAsync("group:ops");
+        var site = await shared.OnAsync(provider);
+        using var before = await site.JoinAsync(Bob, groups: [Ops]);
+        var older = await site.AskAsync("group:" + Ops);
         await site.InviteAsync(Bob);
         (await before.GetAsync("/api/me")).Status.ShouldBe(200, "an unused link changes nothing");
 
@@ -62,7 +68,7 @@ public sealed class InvitationTests
         (await after.GetAsync(older["/api".Length..])).Text.ShouldContain("approved (after a password reset by op");
         var receipt = JsonElement.Parse(Base64Url.DecodeFromChars((await after.GetAsync(older + "/receipt")).Text.Split('.')[1]));
         receipt.GetProperty("votes")[0].GetProperty("resetBy").GetString().ShouldBe("user:op@example.com");
-        var vote = await after.CallAsync(HttpMethod.Post, await site.AskAsync("group:ops") + "/approve");
+        var vote = await after.CallAsync(HttpMethod.Post, await site.AskAsync("group:" + Ops) + "/approve");
         vote.Json.GetProperty("votes")[0].GetProperty("invitedBy").GetString().ShouldBe("user:op@example.com");
         vote.Text.ShouldNotContain("resetBy");
     }
@@ -105,7 +111,8 @@ public sealed class InvitationTests
         (await local.CallAsync(HttpMethod.Post, request + "/approve")).Status.ShouldBe(200);
 
         var sso = SsoToken("7", Bob, "approver");
-        (await site.CallAsync(sso, HttpMethod.Get, "/api/me")).Text.ShouldBe("""{"principal":"user:bob@example.com","roles":["approver"],"groups":[]}""");
+        (await site.CallAsync(sso, HttpMethod.Get, "/api/me")).Text
+            .ShouldBe($$"""{"principal":"user:{{Bob}}","roles":["approver"],"groups":[]}""");
         var again = (await site.CallAsync(sso, HttpMethod.Post, request + "/approve")).Json;
         (again.GetProperty("status").GetString(), again.GetProperty("votes").GetArrayLength()).ShouldBe(("pending", 1));
         (await local.GetAsync("/api/me")).Status.ShouldBe(401);

@@ -6,19 +6,20 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 namespace Approvals.Host.Tests.Accounts;
 
 [Trait("Tier", "CI")]
-public sealed class LockoutTests
+[Collection(WithMailboxSite.Name)]
+public sealed class LockoutTests(SharedMailboxSite shared)
 {
-    private const string Ann = "ann@example.com";
-    private const string Bob = "bob@example.com";
-
-    private readonly Mailbox mailbox = new();
-
     public static TheoryData<string> Databases => Providers;
+
+    private string Ann { get; } = Unique.Email("ann");
+
+    private string Bob { get; } = Unique.Email("bob");
 
     [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Stranger_locks_only_unknown_browsers_and_the_user_and_operators_are_told(string provider)
     {
+        var mailbox = new Mailbox();
         await using var site = await StartAsync(provider, mailbox);
         using var ann = await site.JoinAsync(Ann, ["operator"]);
         using var laptop = await site.JoinAsync(Bob);
@@ -45,7 +46,7 @@ public sealed class LockoutTests
     [MemberData(nameof(Databases))]
     public async Task Known_browser_has_its_own_limit_and_a_forged_cookie_is_ignored(string provider)
     {
-        await using var site = await StartAsync(provider);
+        var site = await shared.OnAsync(provider);
         using var laptop = await site.JoinAsync(Bob);
         using var phone = site.Host.Visitor();
         (await SignInAsync(phone, Bob, Password)).SetCookie("approvals-browser")!.ShouldContain("httponly");
@@ -54,7 +55,7 @@ public sealed class LockoutTests
         (await SignInAsync(laptop, Bob, Password)).Status.ShouldBe(429);
         (await SignInAsync(phone, Bob, Password)).Status.ShouldBe(303);
 
-        await site.SqlAsync("UPDATE local_accounts SET failures = 100, known_browser_failures = 100");
+        await site.SqlAsync($"UPDATE local_accounts SET failures = 100, known_browser_failures = 100 WHERE name = 'user:{Bob}'");
         (await SignInAsync(phone, Bob, Password)).Status.ShouldBe(401);
         (await site.CallAsync(Operator, HttpMethod.Post, $"/api/people/{Bob}/unlock")).Status.ShouldBe(200);
         (await SignInAsync(laptop, Bob, Password)).Status.ShouldBe(303);
@@ -68,13 +69,14 @@ public sealed class LockoutTests
     [Fact]
     public async Task Reset_by_email_and_the_server_command_clear_a_lock()
     {
-        await using var site = await StartAsync("sqlite", mailbox);
+        var site = await shared.OnAsync("sqlite");
         (await site.JoinAsync(Bob)).Dispose();
         await LockAsync(site);
-        Mailbox.LinkIn(await mailbox.NextAsync()).AbsoluteUri.ShouldBe(PublicUrl + "/forgot-password");
+        Mailbox.LinkIn(await shared.Mailbox.NextToAsync(Bob)).AbsoluteUri.ShouldBe(PublicUrl + "/forgot-password");
         using var browser = site.Host.Visitor();
         await ForgotAsync(browser, Bob);
-        (await SubmitAsync(browser, await mailbox.NextLinkAsync(), ("password", Password))).Status.ShouldBe(303);
+        var link = Mailbox.LinkIn(await shared.Mailbox.NextToAsync(Bob)).AbsolutePath;
+        (await SubmitAsync(browser, link, ("password", Password))).Status.ShouldBe(303);
         (await SignInAsync(site.Host.Visitor(), Bob, Password)).Status.ShouldBe(303);
 
         await LockAsync(site);
@@ -89,7 +91,7 @@ public sealed class LockoutTests
             TextWriter.Null);
     }
 
-    private static async Task LockAsync(LocalSite site)
+    private async Task LockAsync(LocalSite site)
     {
         await site.SqlAsync($"UPDATE local_accounts SET failures = 99 WHERE name = 'user:{Bob}'");
         using var stranger = site.Host.Visitor();

@@ -40,6 +40,16 @@ internal sealed partial class Mailbox : IMailTransport
 
     public async Task<string> NextLinkAsync() => LinkIn(await NextWithoutAnnouncementsAsync()).AbsolutePath;
 
+    /// <summary>For a shared server. Discards the emails that other tests have left behind.</summary>
+    public async Task<Mail> NextToAsync(string recipient)
+    {
+        var mail = await NextAsync();
+        while (mail.To != recipient)
+            mail = await NextAsync();
+
+        return mail;
+    }
+
     [GeneratedRegex(@"http\S+", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
     private static partial Regex Link();
 }

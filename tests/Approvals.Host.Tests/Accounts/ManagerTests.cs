@@ -1,26 +1,31 @@
 using System.Text.Json.Nodes;
 using Approvals.Host.Tests.Scim;
+using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 using static Approvals.Host.Tests.Accounts.LocalSite;
 
 namespace Approvals.Host.Tests.Accounts;
 
 [Trait("Tier", "CI")]
-public sealed class ManagerTests
+[Collection(WithLocalSite.Name)]
+public sealed class ManagerTests(SharedLocalSite shared)
 {
-    private const string Ann = "ann@example.com";
-    private const string Bob = "bob@example.com";
     private const string Fallback = "user:cfo@example.com";
     private const string Enterprise = "urn:ietf:params:scim:schemas:extension:enterprise:2.0:User";
 
     public static TheoryData<string> Databases => Providers;
 
+    private string Ann { get; } = Unique.Email("ann");
+
+    private string Bob { get; } = Unique.Email("bob");
+
     [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Operator_sets_a_manager_who_is_asked_until_deactivated(string provider)
     {
-        await using var site = await StartWithPolicyAsync(provider);
-        using var admin = await site.JoinAsync("admin@example.com", ["operator"]);
+        var site = await shared.OnAsync(provider);
+        await PutPolicyAsync(site);
+        using var admin = await site.JoinAsync(Unique.Email("admin"), ["operator"]);
         using var ann = await site.JoinAsync(Ann, ["approver"]);
         using var bob = await site.JoinAsync(Bob, ["requester"]);
         (await AskedForAsync(site, Bob)).ShouldBe(Fallback);
@@ -35,7 +40,7 @@ public sealed class ManagerTests
             $"SELECT count(*) FROM admin_log WHERE subject = 'user:{Bob}' AND payload LIKE '%\"manager\":\"user:{Ann}\"%'"))
             .ShouldBe(1L);
         (await site.CallAsync(Operator, HttpMethod.Post, "/api/invitations", new { name = Bob })).Status.ShouldBe(201);
-        var reset = $"{await site.SqlAsync("SELECT payload FROM admin_log WHERE type = 'account.reset'")}";
+        var reset = $"{await site.SqlAsync($"SELECT payload FROM admin_log WHERE type = 'account.reset' AND subject = 'user:{Bob}'")}";
         reset.Split($"\"manager\":\"user:{Ann}\"").Length.ShouldBe(3, "a reset keeps the manager");
         (await SetAsync("")).ShouldBe(303);
         (await AskedForAsync(site, Bob)).ShouldBe(Fallback);
@@ -143,11 +148,13 @@ public sealed class ManagerTests
     [Fact]
     public async Task Login_that_no_user_has_excludes_the_account_with_that_local_part()
     {
-        await using var site = await StartAsync("sqlite");
+        var site = await shared.OnAsync("sqlite");
+        var login = Unique.LocalPartOf(Ann);
         using var ann = await site.JoinAsync(Ann);
-        using var anna = await site.JoinAsync("anna@example.com");
-        var key = await site.CallAsync(Operator, HttpMethod.Post, "/api/keys", new { name = "ci", roles = new[] { "requester" } });
-        var body = new { title = "Deploy", initiator = "user:ann" };
+        using var anna = await site.JoinAsync(login + "a@example.com");
+        var name = Unique.Name("ci");
+        var key = await site.CallAsync(Operator, HttpMethod.Post, "/api/keys", new { name, roles = new[] { "requester" } });
+        var body = new { title = "Deploy", initiator = "user:" + login };
 
         var created = await site.CallAsync(key.Json.GetProperty("key").GetString()!, HttpMethod.Post, "/api/approvals", body);
 
@@ -159,14 +166,19 @@ public sealed class ManagerTests
     private static async Task<LocalSite> StartWithPolicyAsync(string provider, params (string Key, string Value)[] settings)
     {
         var site = await StartAsync(provider, settings);
+        await PutPolicyAsync(site);
+        return site;
+    }
+
+    private static async Task PutPolicyAsync(LocalSite site)
+    {
         var policy = JsonNode.Parse($$"""{"stages":[{"rules":[{"from":["manager"],"fallback":["{{Fallback}}"]}]}]}""");
         (await site.CallAsync(Operator, HttpMethod.Put, "/api/policies/expenses", policy)).Status.ShouldBe(201);
-        return site;
     }
 
     private static async Task<string?> AskedForAsync(LocalSite site, string requester)
     {
-        var token = Tokens.Create(requester, ["requester"], []);
+        var token = Testing.Tokens.Create(requester, ["requester"], []);
         var created = await site.CallAsync(token, HttpMethod.Post, "/api/approvals", new { title = "Taxi", policy = "expenses" });
         created.Status.ShouldBe(201, created.Text);
         return created.Json.GetProperty("approvers").EnumerateArray().Single().GetString();

@@ -15,74 +15,81 @@ namespace Approvals.Host.Tests.Accounts;
 
 /// <summary>How passkeys affect the rest of an account: its password, links, records and backups.</summary>
 [Trait("Tier", "CI")]
-public sealed class PasskeyAccountTests
+[Collection(WithMailboxSite.Name)]
+public sealed class PasskeyAccountTests(SharedMailboxSite shared)
 {
-    private const string Ann = "ann@example.com";
-    private const string Bob = "bob@example.com";
-    private const string Carl = "carl@example.com";
-
     private readonly Mailbox mailbox = new();
+
+    private string Ann { get; } = Unique.Email("ann");
+
+    private string Bob { get; } = Unique.Email("bob");
+
+    private string Carl { get; } = Unique.Email("carl");
+
+    private string Key1 { get; } = Unique.Name("key1");
+
+    private string Key2 { get; } = Unique.Name("key2");
 
     [MatrixTheory]
     [MemberData(nameof(Providers), MemberType = typeof(LocalSite))]
     public async Task First_passkey_ends_the_password_its_sessions_and_emailed_links(string provider)
     {
-        await using var site = await StartAsync(provider, mailbox);
+        var site = await shared.OnAsync(provider);
         using var laptop = await site.JoinAsync(Bob);
         var bob = new StoredPasskeys(site, Bob);
         var before = await bob.ReadAsync();
         var forgot = await site.Invitations.IssueRecoveryLinkAsync(before.Name, default);
         var emailed = await site.Invitations.IssueAsync(new(before.Name, null, null), Some.Operator, isEmailed: true, default);
 
-        await bob.AddAsync("key1");
+        await bob.AddAsync(Key1);
 
         (await laptop.GetAsync("/api/me")).Status.ShouldBe(401);
         (await laptop.GetAsync(forgot!.Path)).Status.ShouldBe(404);
         (await laptop.GetAsync(emailed!.Path)).Status.ShouldBe(404);
         (await site.Invitations.IssueRecoveryLinkAsync(before.Name, default)).ShouldBeNull();
         (await bob.TryPasswordAsync(Password)).ShouldBe(401);
-        (await site.SqlAsync("SELECT count(*) FROM local_accounts WHERE failures > 0")).ShouldBe(0L);
-        (await bob.Service.AddAsync(before.Name, before.PasswordId, StoredPasskeys.Of("key2"), default)).Error.ShouldNotBeNull();
-        (await bob.Store.AddAsync(before, StoredPasskeys.Of("key2"), Guid.NewGuid(), default)).ShouldBeFalse();
+        (await site.SqlAsync($"SELECT count(*) FROM local_accounts WHERE failures > 0 AND name = 'user:{Bob}'")).ShouldBe(0L);
+        (await bob.Service.AddAsync(before.Name, before.PasswordId, StoredPasskeys.Of(Key2), default)).Error.ShouldNotBeNull();
+        (await bob.Store.AddAsync(before, StoredPasskeys.Of(Key2), Guid.NewGuid(), default)).ShouldBeFalse();
     }
 
     [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(Providers), MemberType = typeof(LocalSite))]
     public async Task Reset_link_removes_the_passkeys_only_when_it_is_used(string provider)
     {
-        await using var site = await StartAsync(provider);
-        var bob = await JoinAsync(site, Bob, "key1", "key2");
+        var site = await shared.OnAsync(provider);
+        var bob = await JoinAsync(site, Bob, Key1, Key2);
 
         var link = await site.Invitations.IssueAsServerAsync(new(Principal.User(Bob), null, null), default);
         link!.Invitation.RemovesPasskeys.ShouldBeTrue();
-        (await bob.IdsAsync()).ShouldBe(["key1", "key2"]);
+        (await bob.IdsAsync()).ShouldBe([Key1, Key2]);
 
         using var browser = site.Host.Visitor();
         (await SubmitAsync(browser, link.Path, ("password", OtherPassword))).Status.ShouldBe(303);
         (await bob.IdsAsync()).ShouldBeEmpty();
         (await bob.TryPasswordAsync(OtherPassword)).ShouldBe(303);
-        (await site.SqlAsync("SELECT count(*) FROM admin_log WHERE type = 'passkey.removed'")).ShouldBe(1L);
+        (await site.SqlAsync($"SELECT count(*) FROM admin_log WHERE type = 'passkey.removed' AND subject = 'user:{Bob}'")).ShouldBe(1L);
     }
 
     [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(Providers), MemberType = typeof(LocalSite))]
     public async Task Last_passkey_is_removed_only_by_its_owner_with_a_new_password(string provider)
     {
-        await using var site = await StartAsync(provider);
+        var site = await shared.OnAsync(provider);
         var ann = await JoinAsync(site, Ann);
-        var bob = await JoinAsync(site, Bob, "key1", "key2");
+        var bob = await JoinAsync(site, Bob, Key1, Key2);
         var password = site.Host.Services.GetRequiredService<PasswordHashes>().Hash(OtherPassword);
         var withBoth = await bob.ReadAsync();
 
-        (await bob.RemoveAsync("key1", password)).ShouldBe(new PasskeyResult(Error: null));
+        (await bob.RemoveAsync(Key1, password)).ShouldBe(new PasskeyResult(Error: null));
         (await bob.TryPasswordAsync(OtherPassword)).ShouldBe(401);
-        (await bob.Store.RemoveAsync(withBoth, "key2", null, default)).ShouldBeFalse("a concurrent removal would leave no credential");
-        (await bob.RemoveAsync("key2")).Error.ShouldNotBeNull();
-        (await ann.RemoveAsync("key2", password)).Error.ShouldNotBeNull();
-        (await ann.RenameAsync("key2")).Error.ShouldNotBeNull();
-        (await ann.Store.AddAsync(await ann.ReadAsync(), StoredPasskeys.Of("key2"), Guid.NewGuid(), default)).ShouldBeFalse();
+        (await bob.Store.RemoveAsync(withBoth, Key2, null, default)).ShouldBeFalse("a concurrent removal would leave no credential");
+        (await bob.RemoveAsync(Key2)).Error.ShouldNotBeNull();
+        (await ann.RemoveAsync(Key2, password)).Error.ShouldNotBeNull();
+        (await ann.RenameAsync(Key2)).Error.ShouldNotBeNull();
+        (await ann.Store.AddAsync(await ann.ReadAsync(), StoredPasskeys.Of(Key2), Guid.NewGuid(), default)).ShouldBeFalse();
 
-        (await bob.RemoveAsync("key2", password)).NewPasswordId.ShouldBe(password.Id);
+        (await bob.RemoveAsync(Key2, password)).NewPasswordId.ShouldBe(password.Id);
         (await bob.TryPasswordAsync(Password)).ShouldBe(401);
         (await bob.TryPasswordAsync(OtherPassword)).ShouldBe(303);
     }
@@ -91,7 +98,7 @@ public sealed class PasskeyAccountTests
     [MemberData(nameof(Providers), MemberType = typeof(LocalSite))]
     public async Task Challenge_works_once_and_a_counter_must_advance(string provider)
     {
-        await using var site = await StartAsync(provider);
+        var site = await shared.OnAsync(provider);
         var challenges = site.Host.Services.GetRequiredService<IPasskeyChallenges>();
         var id = await challenges.AddAsync("state", default);
         var late = await challenges.AddAsync("late", default);
@@ -100,11 +107,11 @@ public sealed class PasskeyAccountTests
         await site.AgeAsync("passkey_challenges", "expires_at", IPasskeyChallenges.Lifetime);
         (await challenges.TakeAsync(late, default)).ShouldBeNull();
 
-        var bob = await JoinAsync(site, Bob, "key1");
+        var bob = await JoinAsync(site, Bob, Key1);
         (uint, bool)[] uses = [(0, true), (0, true), (5, true), (5, false), (0, false), (uint.MaxValue, true)];
         foreach (var (count, isAccepted) in uses)
-            (await bob.Store.UseAsync("key1", count, default)).ShouldBe(isAccepted);
-        (await bob.Store.FindByPasskeyAsync("key1", default))!.Passkeys[0].SignCount.ShouldBe(uint.MaxValue);
+            (await bob.Store.UseAsync(Key1, count, default)).ShouldBe(isAccepted);
+        (await bob.Store.FindByPasskeyAsync(Key1, default))!.Passkeys[0].SignCount.ShouldBe(uint.MaxValue);
     }
 
     [Fact]
@@ -116,9 +123,9 @@ public sealed class PasskeyAccountTests
         var evidence = new EvidenceSite { Site = site };
 
         (await SubmitAsync(browser, "/settings/password", ("current", Password), ("password", OtherPassword))).Status.ShouldBe(303);
-        await bob.AddAsync("key1", "key2");
-        await bob.RenameAsync("key1");
-        await bob.RemoveAsync("key2");
+        await bob.AddAsync(Key1, Key2);
+        await bob.RenameAsync(Key1);
+        await bob.RemoveAsync(Key2);
 
         foreach (var news in (string[])["password was changed", "added", "added", "renamed", "removed"])
             (await mailbox.NextAsync()).Subject.ShouldContain(news);
@@ -142,8 +149,8 @@ public sealed class PasskeyAccountTests
     public async Task Deactivation_erasure_and_merging_remove_the_passkeys(string provider)
     {
         await using var site = await StartAsync(provider, ("Auth:Scim:Token", ScimClient.Token), ("Auth:Local:Enabled", "true"));
-        await JoinAsync(site, Ann, "key1");
-        await JoinAsync(site, Bob, "key2");
+        await JoinAsync(site, Ann, Key1);
+        await JoinAsync(site, Bob, Key2);
         await JoinAsync(site, Carl, "key3");
 
         await site.Host.Services.GetRequiredService<LocalAccountService>().DeactivateAsync(Principal.User(Ann), Some.Operator, default);
@@ -165,8 +172,8 @@ public sealed class PasskeyAccountTests
         await JoinAsync(server.Site, Bob, "lost", "kept");
         await JoinAsync(server.Site, Carl, "gone");
         await server.BackUpAsync();
-        await Of(Ann).AddAsync("key1");
-        await Of(Bob).AddAsync("key2");
+        await Of(Ann).AddAsync(Key1);
+        await Of(Bob).AddAsync(Key2);
         await Of(Bob).RemoveAsync("lost");
         await Of(Bob).Store.UseAsync("kept", 9, default);
         (await server.Site.JoinAsync(Carl, password: OtherPassword)).Dispose();
@@ -175,8 +182,8 @@ public sealed class PasskeyAccountTests
 
         output.ShouldNotMatch(@"passkey\.(added|removed)");
         (await Of(Ann).TryPasswordAsync(Password)).ShouldBe(401);
-        (await Of(Ann).IdsAsync()).ShouldBe(["key1"]);
-        (await Of(Bob).IdsAsync()).ShouldBe(["kept", "key2"]);
+        (await Of(Ann).IdsAsync()).ShouldBe([Key1]);
+        (await Of(Bob).IdsAsync()).ShouldBe(["kept", Key2]);
         (await Of(Bob).Store.UseAsync("kept", 9, default)).ShouldBeFalse();
         (await Of(Carl).IdsAsync()).ShouldBeEmpty();
         (await Of(Carl).TryPasswordAsync(OtherPassword)).ShouldBe(303);
@@ -189,7 +196,7 @@ public sealed class PasskeyAccountTests
     public async Task Doctor_fails_if_the_passkeys_do_not_work_at_the_public_URL()
     {
         await using var site = await StartAsync("sqlite");
-        await JoinAsync(site, Bob, "key1");
+        await JoinAsync(site, Bob, Key1);
 
         (await DoctorAsync("https://approvals.example.com", "all passkeys belong to")).ShouldBe(0);
         (await DoctorAsync("https://other.example.com", "do not work at other.example.com")).ShouldBe(1);

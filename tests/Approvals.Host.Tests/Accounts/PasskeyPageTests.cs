@@ -1,3 +1,4 @@
+using Approvals.Host.Tests.Support;
 using Approvals.Host.Tests.Support.Browsers;
 using static Approvals.Host.Tests.Accounts.LocalSite;
 
@@ -5,12 +6,14 @@ namespace Approvals.Host.Tests.Accounts;
 
 /// <summary>Where pages offer, explain and require passkeys.</summary>
 [Trait("Tier", "CI")]
-public sealed class PasskeyPageTests
+[Collection(WithPasskeySite.Name)]
+public sealed class PasskeyPageTests(SharedPasskeySite shared)
 {
-    private const string Ann = "ann@example.com";
-    private const string Origin = "http://approvals.localhost";
+    private const string Origin = SharedPasskeySite.Origin;
     private const string Page = "/settings/passkeys";
     private const string Challenge = "/passkeys/challenge";
+
+    private string Ann { get; } = Unique.Email("ann");
 
     [Fact]
     public async Task Required_passkey_blocks_pages_the_API_and_earlier_tokens_until_it_is_added()
@@ -45,7 +48,7 @@ public sealed class PasskeyPageTests
     [Fact]
     public async Task Pages_explain_how_to_add_a_phone_after_the_first_passkey()
     {
-        await using var site = await StartAsync("sqlite", ("PublicUrl", Origin));
+        var site = await shared.OnAsync("sqlite");
         using var laptop = await site.JoinAsync(Ann);
         using var phone = site.Host.Visitor();
 
@@ -59,8 +62,8 @@ public sealed class PasskeyPageTests
     [Fact]
     public async Task Reset_of_a_lost_passkey_is_not_called_a_password_reset()
     {
-        await using var site = await StartAsync("sqlite", ("PublicUrl", Origin));
-        using var olga = await site.JoinAsync("olga@example.com", ["operator"]);
+        var site = await shared.OnAsync("sqlite");
+        using var olga = await site.JoinAsync(Unique.Email("olga"), ["operator"]);
         using var ann = await site.JoinAsync(Ann);
         await AddAsync(ann);
 
@@ -75,7 +78,7 @@ public sealed class PasskeyPageTests
     [Fact]
     public async Task Invitation_offers_a_passkey_and_the_first_one_invites_a_second()
     {
-        await using var site = await StartAsync("sqlite", ("PublicUrl", Origin));
+        var site = await shared.OnAsync("sqlite");
         using var ann = site.Host.Visitor();
         var link = await site.InviteAsync(Ann);
         (await ann.GetAsync(link)).Text.ShouldContain("Add a passkey next");
@@ -96,7 +99,7 @@ public sealed class PasskeyPageTests
     [Fact]
     public async Task Removing_one_of_several_passkeys_signs_out_other_browsers_and_terminals()
     {
-        await using var site = await StartAsync("sqlite", ("PublicUrl", Origin));
+        var site = await shared.OnAsync("sqlite");
         using var ann = await site.JoinAsync(Ann);
         using var lost = site.Host.Visitor();
         var passkey = new SoftwareAuthenticator(Origin);
@@ -151,7 +154,8 @@ public sealed class PasskeyPageTests
         using var browser = site.Host.Visitor();
         (string, string)[] fields = [await browser.FormTokenAsync(), ("ceremony", "SignIn")];
 
-        (await browser.PostFormAsync(Challenge, fields, ("Origin", Origin + ":81"))).Text.ShouldContain("Passkeys work only at " + Origin);
+        (await browser.PostFormAsync(Challenge, fields, ("Origin", "http://localhost:81"))).Text
+            .ShouldContain("Passkeys work only at " + Origin);
         (await browser.PostFormAsync(Challenge, fields, ("Origin", Origin))).Status.ShouldBe(200);
         (await browser.PostFormAsync(Challenge, fields, ("Origin", Origin))).Status.ShouldBe(429);
     }

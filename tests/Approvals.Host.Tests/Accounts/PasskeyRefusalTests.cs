@@ -1,4 +1,5 @@
 using Approvals.Application.Accounts;
+using Approvals.Host.Tests.Support;
 using Approvals.Host.Tests.Support.Browsers;
 using static Approvals.Host.Tests.Accounts.LocalSite;
 
@@ -6,9 +7,10 @@ namespace Approvals.Host.Tests.Accounts;
 
 /// <summary>Each refused answer differs in one respect from an answer that the server accepts.</summary>
 [Trait("Tier", "CI")]
-public sealed class PasskeyRefusalTests(PasskeyRefusalTests.SharedSite shared) : IClassFixture<PasskeyRefusalTests.SharedSite>
+[Collection(WithPasskeySite.Name)]
+public sealed class PasskeyRefusalTests(SharedPasskeySite shared) : IAsyncLifetime
 {
-    private const string Origin = "http://localhost:8080";
+    private const string Origin = SharedPasskeySite.Origin;
     private const string SignInPath = "/sign-in/passkey";
     private const string ConfirmPath = "/sign-in/again";
     private const string AddPath = "/settings/passkeys";
@@ -24,12 +26,16 @@ public sealed class PasskeyRefusalTests(PasskeyRefusalTests.SharedSite shared) :
         ["no user verification"] = passkey => passkey.VerifiesUser = false,
     };
 
-    private readonly LocalSite site = shared.Site;
-    private readonly string name = $"{Guid.NewGuid():N}@example.com";
+    private readonly string name = Unique.Email("ann");
     private readonly SoftwareAuthenticator laptop = new(Origin);
     private readonly SoftwareAuthenticator phone = new(Origin);
+    private LocalSite site = null!;
 
     public static TheoryData<string> FaultNames => [.. Faults.Keys];
+
+    public async Task InitializeAsync() => site = await shared.OnAsync("sqlite");
+
+    public Task DisposeAsync() => Task.CompletedTask;
 
     [Theory]
     [MemberData(nameof(FaultNames))]
@@ -206,14 +212,5 @@ public sealed class PasskeyRefusalTests(PasskeyRefusalTests.SharedSite shared) :
         using var visitor = site.Host.Visitor();
         ShouldBeRefusal(await visitor.SignInWithPasskeyAsync(passkey));
         ShouldBeRefusal(await ConfirmAsync(signedIn, passkey));
-    }
-
-    public sealed class SharedSite : IAsyncLifetime
-    {
-        internal LocalSite Site { get; private set; } = null!;
-
-        public async Task InitializeAsync() => Site = await StartAsync("sqlite", ("PublicUrl", Origin));
-
-        public async Task DisposeAsync() => await Site.DisposeAsync();
     }
 }

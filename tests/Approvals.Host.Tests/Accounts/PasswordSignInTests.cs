@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Approvals.Application.Accounts;
+using Approvals.Host.Tests.Support;
 using Approvals.Http.Authentication.Passwords;
 using Approvals.Testing;
 using Microsoft.AspNetCore.Identity;
@@ -8,18 +9,20 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 namespace Approvals.Host.Tests.Accounts;
 
 [Trait("Tier", "CI")]
-public sealed class PasswordSignInTests
+[Collection(WithLocalSite.Name)]
+public sealed class PasswordSignInTests(SharedLocalSite shared)
 {
-    private const string Bob = "bob@example.com";
-
     public static TheoryData<string> Databases => Providers;
+
+    private string Bob { get; } = Unique.Email("bob");
 
     [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Responses_are_the_same_for_existing_and_unknown_names_also_when_throttled(string provider)
     {
-        await using var site = await StartAsync(provider);
+        var site = await shared.OnAsync(provider);
         (await site.JoinAsync(Bob)).Dispose();
+        var unknown = Unique.Email("eve");
         using var browser = site.Host.Visitor();
         async Task<(int, string)> GuessAsync(string name)
         {
@@ -33,12 +36,12 @@ public sealed class PasswordSignInTests
                 await site.AgeAsync("sign_in_attempts", "attempted_at", TimeSpan.FromSeconds(-20));
             var known = await GuessAsync(Bob);
             known.Item1.ShouldBe(attempt <= 5 ? 401 : 429);
-            (await GuessAsync("eve@example.com")).ShouldBe(known);
+            (await GuessAsync(unknown)).ShouldBe(known);
         }
 
         (await SignInAsync(browser, Bob, Password)).Status.ShouldBe(429, "a throttled name must not confirm the right password");
         await site.AgeAsync("sign_in_attempts", "attempted_at", TimeSpan.FromMinutes(1));
-        (await SignInAsync(browser, " BOB@example.com", Password)).Status.ShouldBe(303);
+        (await SignInAsync(browser, " " + Bob.ToUpperInvariant(), Password)).Status.ShouldBe(303);
     }
 
     [Fact]
@@ -71,9 +74,9 @@ public sealed class PasswordSignInTests
     [MemberData(nameof(Databases))]
     public async Task Account_locks_after_100_failures_until_it_is_reset(string provider)
     {
-        await using var site = await StartAsync(provider);
+        var site = await shared.OnAsync(provider);
         (await site.JoinAsync(Bob)).Dispose();
-        await site.SqlAsync("UPDATE local_accounts SET failures = 99");
+        await site.SqlAsync($"UPDATE local_accounts SET failures = 99 WHERE name = 'user:{Bob}'");
         using var browser = site.Host.Visitor();
         (await SignInAsync(browser, Bob, OtherPassword)).Status.ShouldBe(401);
         (await SignInAsync(browser, Bob, Password)).Status.ShouldBe(401);
@@ -85,7 +88,7 @@ public sealed class PasswordSignInTests
     [MemberData(nameof(Databases))]
     public async Task Password_change_needs_the_current_password_and_ends_other_sessions(string provider)
     {
-        await using var site = await StartAsync(provider);
+        var site = await shared.OnAsync(provider);
         using var laptop = await site.JoinAsync(Bob);
         using var phone = site.Host.Visitor();
         (await SignInAsync(phone, Bob, Password)).Status.ShouldBe(303);

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Approvals.Api.OpenApi;
 using Approvals.Domain.Principals;
+using Approvals.Host.Tests.Support;
 using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Host.Tests.TwoPerson;
 using Approvals.Testing;
@@ -11,29 +12,33 @@ namespace Approvals.Host.Tests.Accounts;
 
 /// <summary>Scripts change local accounts and groups through the API.</summary>
 [Trait("Tier", "CI")]
-public sealed class PeopleApiTests
+[Collection(WithLocalSite.Name)]
+public sealed class PeopleApiTests(SharedLocalSite shared)
 {
-    private const string Ann = "ann@example.com";
-    private const string Bob = "bob@example.com";
+    private string Ann { get; } = Unique.Email("ann");
+
+    private string Bob { get; } = Unique.Email("bob");
+
+    private string Legal { get; } = Unique.Name("legal");
 
     [MatrixTheory]
     [MemberData(nameof(Providers), MemberType = typeof(LocalSite))]
     public async Task Patch_changes_only_what_it_names_and_reports_what_it_removed(string provider)
     {
-        await using var site = await StartAsync(provider);
+        var site = await shared.OnAsync(provider);
         await site.InviteAsync(Ann);
-        using var bob = await site.JoinAsync(Bob, ["requester", "approver"], ["legal"]);
-        await PatchAsync(site, Bob, """{"manager":"ann@example.com","logins":["old"]}""");
+        using var bob = await site.JoinAsync(Bob, ["requester", "approver"], [Legal]);
+        await PatchAsync(site, Bob, $$"""{"manager":"{{Ann}}","logins":["old"]}""");
 
         var edited = await PatchAsync(site, Bob, Examples.ChangePerson);
         var entries = await EntriesAsync(site);
         var repeated = await PatchAsync(site, Bob, Examples.ChangePerson);
 
         edited.GetRawText().ShouldBe(
-            """
-            {"name":"user:bob@example.com","logins":["dreyes-acme"],"displayName":"Dana Reyes","roles":["approver"],
-            "groups":["group:security"],"manager":"user:ann@example.com","active":true,"invitation":null,
-            "removed":{"roles":["requester"],"groups":["group:legal"],"logins":["old"]}}
+            $$$"""
+            {"name":"user:{{{Bob}}}","logins":["dreyes-acme"],"displayName":"Dana Reyes","roles":["approver"],
+            "groups":["group:security"],"manager":"user:{{{Ann}}}","active":true,"invitation":null,
+            "removed":{"roles":["requester"],"groups":["group:{{{Legal}}}"],"logins":["old"]}}
             """.ReplaceLineEndings(""));
         repeated.GetProperty("removed").GetRawText().ShouldBe("""{"roles":[],"groups":[],"logins":[]}""");
         (await EntriesAsync(site)).ShouldBe(entries);
@@ -46,10 +51,10 @@ public sealed class PeopleApiTests
     [Fact]
     public async Task Refused_patch_changes_nothing()
     {
-        await using var site = await StartAsync("sqlite");
+        var site = await shared.OnAsync("sqlite");
         await site.InviteAsync(Ann);
         using var bob = await site.JoinAsync(Bob, ["operator"]);
-        var entries = await EntriesAsync(site);
+        var entries = await EntriesAsync(site, Bob);
         (string Name, string Body, string Code)[] cases =
         [
             (Ann, """{"roles":["admin"]}""", "invalid-request"),
@@ -58,7 +63,7 @@ public sealed class PeopleApiTests
             (Ann, """{"manager":"group:legal"}""", "invalid-request"),
             (Ann, """{"active":false,"roles":["operator"]}""", "invalid-request"),
             (Ann, """{"active":false,"logins":[]}""", "invalid-request"),
-            (Ann, """{"roles":[],"logins":["bob@example.com"]}""", "name-taken"),
+            (Ann, $$"""{"roles":[],"logins":["{{Bob}}"]}""", "name-taken"),
             (Ann, """{"logins":["ann"],"manager":"nobody"}""", "change-refused"),
             (Bob, """{"active":false}""", "change-refused"),
             (Bob, """{"roles":[]}""", "change-refused"),
@@ -74,14 +79,14 @@ public sealed class PeopleApiTests
             refusal.Json.GetProperty("code").GetString().ShouldBe(code, $"{name} {body}");
         }
 
-        (await EntriesAsync(site)).ShouldBe(entries);
+        (await EntriesAsync(site, Bob)).ShouldBe(entries);
     }
 
     [Fact]
     public async Task Deactivated_account_returns_only_through_a_new_link()
     {
-        await using var site = await StartAsync("sqlite");
-        using var bob = await site.JoinAsync(Bob, ["approver"], ["legal"]);
+        var site = await shared.OnAsync("sqlite");
+        using var bob = await site.JoinAsync(Bob, ["approver"], [Legal]);
 
         await PatchAsync(site, Bob, """{"active":false}""");
         var entries = await EntriesAsync(site);
@@ -90,8 +95,8 @@ public sealed class PeopleApiTests
         (await bob.GetAsync("/api/me")).Status.ShouldBe(401);
         await PatchAsync(site, Bob, """{"active":true,"roles":["operator"]}""", 400);
         (await EntriesAsync(site)).ShouldBe(entries);
-        await CallAsync(site, HttpMethod.Delete, "/api/groups/legal/members/" + Bob);
-        await CallAsync(site, HttpMethod.Put, "/api/groups/legal/members/" + Bob, 409);
+        await CallAsync(site, HttpMethod.Delete, $"/api/groups/{Legal}/members/{Bob}");
+        await CallAsync(site, HttpMethod.Put, $"/api/groups/{Legal}/members/{Bob}", 409);
         var invited = await PatchAsync(site, Bob, """{"active":true}""");
         invited.GetProperty("active").GetBoolean().ShouldBeFalse();
         using var returned = site.Host.Visitor();
@@ -103,22 +108,24 @@ public sealed class PeopleApiTests
     [Fact]
     public async Task Group_calls_can_be_retried_and_refuse_unknown_names()
     {
-        await using var site = await StartAsync("sqlite");
+        var site = await shared.OnAsync("sqlite");
         await site.InviteAsync(Bob);
+        var start = await site.SqlAsync("SELECT max(position) FROM admin_log");
         const string Group = "/api/groups/eng%2Fplatform";
-        const string Member = $"{Group}/members/{Bob}";
+        var member = $"{Group}/members/{Bob}";
 
-        await CallAsync(site, HttpMethod.Put, Member, 404);
-        await CallAsync(site, HttpMethod.Delete, Member, 404);
+        await CallAsync(site, HttpMethod.Put, member, 404);
+        await CallAsync(site, HttpMethod.Delete, member, 404);
         await TwiceAsync(HttpMethod.Put, Group);
-        (await TwiceAsync(HttpMethod.Put, Member)).ShouldBe("""{"name":"group:eng/platform","source":"local","memberCount":1}""");
+        (await TwiceAsync(HttpMethod.Put, member)).ShouldBe("""{"name":"group:eng/platform","source":"local","memberCount":1}""");
         await CallAsync(site, HttpMethod.Put, Group + "/members/nobody", 404);
         await CallAsync(site, HttpMethod.Delete, Group + "/members/group:legal", 400);
         await CallAsync(site, HttpMethod.Delete, Group, 409);
-        (await TwiceAsync(HttpMethod.Delete, Member)).ShouldContain("\"memberCount\":0");
+        (await TwiceAsync(HttpMethod.Delete, member)).ShouldContain("\"memberCount\":0");
         await TwiceAsync(HttpMethod.Delete, Group);
 
-        (await site.SqlAsync("SELECT group_concat(type, ' ' ORDER BY position) FROM admin_log WHERE type LIKE 'group.%'"))
+        (await site.SqlAsync(
+            $"SELECT group_concat(type, ' ' ORDER BY position) FROM admin_log WHERE type LIKE 'group.%' AND position > {start}"))
             .ShouldBe("group.created group.member-added group.member-removed group.deleted");
 
         async Task<string> TwiceAsync(HttpMethod method, string path)
@@ -131,11 +138,11 @@ public sealed class PeopleApiTests
     [Fact]
     public async Task Group_of_the_identity_provider_is_not_changed()
     {
-        await using var site = await StartAsync("sqlite");
+        var site = await shared.OnAsync("sqlite");
         await site.InviteAsync(Bob);
-        await site.CallAsync(Tokens.Create(Ann, ["approver"], ["sso"]), HttpMethod.Get, "/api/me");
-        await Eventually.Async(
-            async () => (await CallAsync(site, HttpMethod.Get, "/api/groups")).Text.Contains("group:sso", StringComparison.Ordinal));
+        await site.CallAsync(Testing.Tokens.Create(Ann, ["approver"], ["sso"]), HttpMethod.Get, "/api/me");
+        await Eventually.Async(async () =>
+            (await CallAsync(site, HttpMethod.Get, "/api/groups?limit=200")).Text.Contains("group:sso", StringComparison.Ordinal));
 
         await CallAsync(site, HttpMethod.Put, "/api/groups/sso", 409);
         await CallAsync(site, HttpMethod.Put, "/api/groups/sso/members/" + Bob, 409);
@@ -147,7 +154,7 @@ public sealed class PeopleApiTests
     [MemberData(nameof(Providers), MemberType = typeof(LocalSite))]
     public async Task Concurrent_changes_lose_no_update(string provider)
     {
-        await using var site = await StartAsync(provider);
+        var site = await shared.OnAsync(provider);
         string[] leaving = ["a", "b", "c", "d"];
         string[] joining = ["e", "f", "g", "h"];
         await site.InviteAsync(Bob, groups: leaving);
@@ -174,7 +181,7 @@ public sealed class PeopleApiTests
     {
         await using var team = await LocalTeam.StartAsync(provider, "user:sam@example.com");
         var sam = await team.JoinAsync("sam", Roles.Approver);
-        await team.JoinAsync("bob", Roles.Requester, "legal");
+        await team.JoinAsync(Unique.LocalPartOf(Bob), Roles.Requester, "legal");
         var site = team.Site;
         var before = (await PatchAsync(site, Bob, "{}")).GetRawText();
 
@@ -201,7 +208,8 @@ public sealed class PeopleApiTests
         }
     }
 
-    private static Task<object?> EntriesAsync(LocalSite site) => site.SqlAsync("SELECT count(*) FROM admin_log");
+    private static Task<object?> EntriesAsync(LocalSite site, string actor = "op@example.com") =>
+        site.SqlAsync($"SELECT count(*) FROM admin_log WHERE actor = 'user:{actor}'");
 
     private static async Task<JsonElement> PatchAsync(LocalSite site, string name, string body, int status = 200) =>
         (await CallAsync(site, HttpMethod.Patch, "/api/people/" + name, status, JsonNode.Parse(body))).Json;

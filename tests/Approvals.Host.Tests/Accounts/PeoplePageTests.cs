@@ -1,3 +1,4 @@
+using Approvals.Host.Tests.Support;
 using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using static Approvals.Host.Tests.Accounts.LocalSite;
@@ -5,12 +6,14 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 namespace Approvals.Host.Tests.Accounts;
 
 [Trait("Tier", "CI")]
-public sealed class PeoplePageTests
+[Collection(WithLocalSite.Name)]
+public sealed class PeoplePageTests(SharedLocalSite shared)
 {
-    private const string Ann = "ann@example.com";
-    private const string Bob = "bob@example.com";
-
     public static TheoryData<string> Databases => Providers;
+
+    private string Ann { get; } = Unique.Email("ann");
+
+    private string Bob { get; } = Unique.Email("bob");
 
     [MatrixTheory]
     [MemberData(nameof(Databases))]
@@ -43,7 +46,9 @@ public sealed class PeoplePageTests
     [MemberData(nameof(Databases))]
     public async Task Self_approval_sign_out_and_erasure_apply_to_a_local_account(string provider)
     {
-        await using var site = await StartAsync(provider);
+        var site = await shared.OnAsync(provider);
+        const string Rows = "SELECT (SELECT count(*) FROM local_accounts) + (SELECT count(*) FROM account_changes)";
+        var rowsWithoutBob = await site.SqlAsync(Rows);
         using var bob = await site.JoinAsync(Bob);
         var own = "/api/approvals/" + (await bob.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Deploy" })).Json.GetProperty("id").GetString();
         (await bob.CallAsync(HttpMethod.Post, own + "/approve")).Json.GetProperty("code").GetString().ShouldBe("self-approval");
@@ -53,7 +58,7 @@ public sealed class PeoplePageTests
         (await bob.GetAsync("/api/me")).Status.ShouldBe(401);
 
         (await site.CallAsync(Operator, HttpMethod.Post, $"/api/people/{Bob}/erase", new { reason = "Requested" })).Status.ShouldBe(200);
-        (await site.SqlAsync("SELECT (SELECT count(*) FROM local_accounts) + (SELECT count(*) FROM account_changes)")).ShouldBe(0L);
+        (await site.SqlAsync(Rows)).ShouldBe(rowsWithoutBob);
         (await SignInAsync(bob, Bob, Password)).Status.ShouldBe(401);
     }
 
@@ -61,7 +66,7 @@ public sealed class PeoplePageTests
     [MemberData(nameof(Databases))]
     public async Task Full_name_is_stored_from_the_invitation_and_the_account_form(string provider)
     {
-        await using var site = await StartAsync(provider);
+        var site = await shared.OnAsync(provider);
         using var ann = await site.JoinAsync(Ann, ["operator"]);
         var refused = await SubmitAsync(ann, "/people/invite", ("name", Bob), ("displayName", Ann));
         refused.Status.ShouldBe(422);
@@ -82,7 +87,7 @@ public sealed class PeoplePageTests
     [Fact]
     public async Task Reloading_the_page_with_a_new_link_keeps_the_link_valid_and_no_other_operator_sees_it()
     {
-        await using var site = await StartAsync("sqlite");
+        var site = await shared.OnAsync("sqlite");
         using var ann = await site.JoinAsync(Ann, ["operator"]);
         var created = await SubmitAsync(ann, "/people/invite", ("name", Bob), ("roles", "approver"));
         var page = await FollowAsync(ann, created);
@@ -92,7 +97,7 @@ public sealed class PeoplePageTests
         (await FollowAsync(ann, created)).Text.ShouldContain(link);
 
         // Another operator signs in on the same browser.
-        (await SubmitAsync(ann, await site.InviteAsync("carl", ["operator"]), ("password", Password))).Status.ShouldBe(303);
+        (await SubmitAsync(ann, await site.InviteAsync(Unique.Name("carl"), ["operator"]), ("password", Password))).Status.ShouldBe(303);
         (await FollowAsync(ann, created)).Text.ShouldNotContain(link);
 
         using var bob = site.Host.Visitor();
@@ -110,10 +115,10 @@ public sealed class PeoplePageTests
 
         var list = await zoe.GetAsync("/people");
         list.VisibleText().ShouldContain($"finance and 2 more Groups of {Bob} finance legal ops");
-        list.Text.ShouldContain("href=\"/people/data?name=bob@example.com\"");
-        var data = await zoe.GetAsync("/people/data?name=bob@example.com");
+        list.Text.ShouldContain($"href=\"/people/data?name={Bob}\"");
+        var data = await zoe.GetAsync("/people/data?name=" + Bob);
         data.Text.ShouldNotContain("nextCursor");
-        (await zoe.SubmitAsync(data, "/people/export")).Header("Location").ShouldBe("/api/people/bob%40example.com/export");
+        (await zoe.SubmitAsync(data, "/people/export")).Header("Location").ShouldBe($"/api/people/{Uri.EscapeDataString(Bob)}/export");
 
         (await zoe.SubmitAsync(list, "/people/sign-out")).VisibleText().ShouldContain($"{Bob} has been signed out.");
         (await bob.GetAsync("/api/me")).Status.ShouldBe(401);
@@ -125,7 +130,7 @@ public sealed class PeoplePageTests
         await using var receiver = await Channels.Tests.Slack.FakeSlack.StartAsync();
         await using var site = await StartAsync("sqlite", ("Channels:Slack:BotToken", Channels.Tests.Slack.FakeSlack.Token), ("Channels:Slack:BaseUrl", receiver.Url.ToString()));
         using var ann = await site.JoinAsync(Ann, ["operator", "approver", "requester"]);
-        using var bob = await site.JoinAsync(Bob, groups: ["security"]);
+        using var bob = await site.JoinAsync("bob@example.com", groups: ["security"]);
         (await bob.GetAsync("/")).Text.ShouldNotContain("data-checklist");
         (await ann.CallAsync(HttpMethod.Put, "/api/policies/deploy", new { requesters = new[] { "service:ci" } })).Status.ShouldBe(201);
         var key = (await ann.CallAsync(HttpMethod.Post, "/api/keys", new { name = "ci", roles = (string[])["requester"] })).Json.GetProperty("key").GetString()!;

@@ -1,3 +1,4 @@
+using Approvals.Host.Tests.Support;
 using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using static Approvals.Host.Tests.Accounts.LocalSite;
@@ -5,16 +6,19 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 namespace Approvals.Host.Tests.Accounts;
 
 [Trait("Tier", "CI")]
-public sealed class PersonalTokenTests
+[Collection(WithLocalSite.Name)]
+public sealed class PersonalTokenTests(SharedLocalSite shared)
 {
-    private const string Ann = "ann@example.com";
+    private string Ann { get; } = Unique.Email("ann");
+
+    private string Bob { get; } = Unique.Email("bob");
 
     [Fact]
     public async Task Person_cannot_approve_what_their_token_has_requested()
     {
-        await using var site = await StartAsync("sqlite");
+        var site = await shared.OnAsync("sqlite");
         using var ann = await site.JoinAsync(Ann, ["requester", "approver", "operator"]);
-        using var bob = await site.JoinAsync("bob@example.com");
+        using var bob = await site.JoinAsync(Bob);
         var token = await DeviceClient.SignInAsync(site.Host, ann);
         var created = await site.CallAsync(token, HttpMethod.Post, "/api/approvals", new { title = "Deploy 4711" });
         var path = $"/api/approvals/{created.Json.GetProperty("id")}";
@@ -38,7 +42,7 @@ public sealed class PersonalTokenTests
     [InlineData("", "pending")]
     public async Task Preview_shows_whether_a_start_time_outlasts_the_token(string scope, string status)
     {
-        await using var site = await StartAsync("sqlite");
+        var site = await shared.OnAsync("sqlite");
         using var ann = await site.JoinAsync(Ann, ["requester", "approver"]);
         var token = await DeviceClient.SignInAsync(site.Host, ann, scope);
         var now = TimeProvider.System.GetUtcNow();
@@ -131,22 +135,24 @@ public sealed class PersonalTokenTests
     [Fact]
     public async Task Creator_of_a_key_is_told_that_its_request_may_be_their_own_and_can_still_vote()
     {
-        await using var site = await StartAsync("sqlite");
+        var site = await shared.OnAsync("sqlite");
         using var ann = await site.JoinAsync(Ann, ["approver", "operator"]);
-        using var bob = await site.JoinAsync("bob@example.com");
-        var created = await ann.CallAsync(HttpMethod.Post, "/api/keys", new { name = "ci", roles = new[] { "requester" } });
+        using var bob = await site.JoinAsync(Bob);
+        var name = Unique.Name("ci");
+        var created = await ann.CallAsync(HttpMethod.Post, "/api/keys", new { name, roles = new[] { "requester" } });
         var anonymous = await AskAsync(null);
 
-        (await ann.GetAsync(anonymous)).Text.ShouldContain("You created or own a key for ci.");
-        (await ann.GetAsync($"/api{anonymous}/vote-warning")).Text.ShouldContain("You created or own a key for ci.");
-        (await bob.GetAsync(anonymous)).Text.ShouldNotContain("You created a key");
-        (await ann.GetAsync(await AskAsync("user:bob@example.com"))).Text.ShouldNotContain("You created a key");
+        (await ann.GetAsync(anonymous)).Text.ShouldContain($"You created or own a key for {name}.");
+        (await ann.GetAsync($"/api{anonymous}/vote-warning")).Text.ShouldContain($"You created or own a key for {name}.");
+        (await bob.GetAsync(anonymous)).Text.ShouldNotContain("You created or own a key");
+        (await ann.GetAsync(await AskAsync("user:" + Bob))).Text.ShouldNotContain("You created or own a key");
         (await ann.CallAsync(HttpMethod.Post, $"/api{anonymous}/approve")).Status.ShouldBe(200);
 
         async Task<string> AskAsync(string? initiator)
         {
             var key = created.Json.GetProperty("key").ToString();
-            var request = await site.CallAsync(key, HttpMethod.Post, "/api/approvals", new { title = "Deploy", initiator });
+            string[] approvers = ["user:" + Ann, "user:" + Bob];
+            var request = await site.CallAsync(key, HttpMethod.Post, "/api/approvals", new { title = "Deploy", initiator, approvers });
             return $"/approvals/{request.Json.GetProperty("id")}";
         }
     }

@@ -1,4 +1,5 @@
 using Approvals.Host.Tests.Scim;
+using Approvals.Host.Tests.Support;
 using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 using static Approvals.Host.Tests.Accounts.LocalSite;
@@ -7,29 +8,35 @@ namespace Approvals.Host.Tests.Accounts;
 
 /// <summary>The pages that confirm a reset or a deactivation, and the marks on requests that too few people can vote on.</summary>
 [Trait("Tier", "CI")]
-public sealed class StrandedRequestTests
+[Collection(WithLocalSite.Name)]
+public sealed class StrandedRequestTests(SharedLocalSite shared)
 {
-    private const string Ann = "ann@example.com";
-    private const string Bob = "bob@example.com";
-    private const string Carl = "carl@example.com";
-    private const string Rita = "rita@example.com";
     private const string Mark = "Too few people can vote";
 
     public static TheoryData<string> Databases => Providers;
+
+    private string Ann { get; } = Unique.Email("ann");
+
+    private string Bob { get; } = Unique.Email("bob");
+
+    private string Carl { get; } = Unique.Email("carl");
+
+    private string Rita { get; } = Unique.Email("rita");
 
     [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Deactivation_lists_the_affected_requests_and_reports_each_replacement(string provider)
     {
-        await using var site = await StartAsync(provider);
+        var site = await shared.OnAsync(provider);
+        var (security, ops) = (Unique.Name("security"), Unique.Name("ops"));
         using var ann = await site.JoinAsync(Ann, ["operator"]);
-        using var bob = await site.JoinAsync(Bob, ["approver"], ["security", "ops"]);
-        using var carl = await site.JoinAsync(Carl, ["approver", "requester"], ["ops"]);
+        using var bob = await site.JoinAsync(Bob, ["approver"], [security, ops]);
+        using var carl = await site.JoinAsync(Carl, ["approver", "requester"], [ops]);
         using var rita = await site.JoinAsync(Rita, ["requester"]);
         var named = await AskAsync(rita, "Named", "user:" + Bob);
         var refused = await AskAsync(carl, "From Carl", "user:" + Bob);
-        await AskAsync(rita, "Small group", "group:security");
-        await AskAsync(rita, "Large group", "group:ops");
+        await AskAsync(rita, "Small group", "group:" + security);
+        await AskAsync(rita, "Large group", "group:" + ops);
         await AskAsync(rita, "Somebody else", "user:" + Carl);
 
         (await ann.GetAsync("/people/account?name=" + Bob)).Text.ShouldContain("href=\"/people/deactivate?name=");
@@ -37,10 +44,10 @@ public sealed class StrandedRequestTests
 
         question.VisibleText().ShouldSatisfyAllConditions(
             page => page.ShouldContain("Named Assigned to this person. Too few people could vote without a replacement."),
-            page => page.ShouldContain("Small group Too few known members of security could vote."),
+            page => page.ShouldContain($"Small group Too few known members of {security} could vote."),
             page => page.ShouldNotContain("Large group"),
             page => page.ShouldNotContain("Somebody else"));
-        var misspelled = await ann.SubmitAsync(question, "/people/deactivate", ("to", "karl@example.com"));
+        var misspelled = await ann.SubmitAsync(question, "/people/deactivate", ("to", "k" + Carl[1..]));
         misspelled.Status.ShouldBe(422);
         (await bob.GetAsync("/api/me")).Status.ShouldBe(200);
 
@@ -91,15 +98,16 @@ public sealed class StrandedRequestTests
     [Fact]
     public async Task Reset_lists_only_the_requests_that_lose_the_vote()
     {
-        await using var site = await StartAsync("sqlite");
+        var site = await shared.OnAsync("sqlite");
         using var ann = await site.JoinAsync(Ann, ["operator"]);
         using var bob = await site.JoinAsync(Bob);
         using var carl = await site.JoinAsync(Carl);
         using var rita = await site.JoinAsync(Rita, ["requester"]);
+        var strict = Unique.Name("strict");
         var policy = new { approvers = new[] { "user:" + Bob }, audiences = new[] { "vault" }, redeemCauses = new[] { "votes" } };
-        (await site.CallAsync(Operator, HttpMethod.Put, "/api/policies/strict", policy)).Status.ShouldBe(201);
-        var replaced = await AskAsync(rita, new { title = "First strict", policy = "strict" });
-        var stranded = await AskAsync(rita, new { title = "Second strict", policy = "strict" });
+        (await site.CallAsync(Operator, HttpMethod.Put, "/api/policies/" + strict, policy)).Status.ShouldBe(201);
+        var replaced = await AskAsync(rita, new { title = "First strict", policy = strict });
+        var stranded = await AskAsync(rita, new { title = "Second strict", policy = strict });
         var plain = await AskAsync(rita, "Plain", "user:" + Bob);
 
         var question = await ann.GetAsync("/people/reset?name=" + Bob);
@@ -173,7 +181,7 @@ public sealed class StrandedRequestTests
     [Fact]
     public async Task Deactivation_counts_and_lists_the_requests_that_it_cancels()
     {
-        await using var site = await StartAsync("sqlite");
+        var site = await shared.OnAsync("sqlite");
         using var ann = await site.JoinAsync(Ann, ["operator", "requester"]);
         using var bob = await site.JoinAsync(Bob, ["approver", "requester"]);
         var own = await Task.WhenAll(Enumerable.Range(0, 14).Select(_ => AskAsync(bob, "Claim", "user:" + Carl)));

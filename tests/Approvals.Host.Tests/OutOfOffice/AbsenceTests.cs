@@ -1,37 +1,43 @@
 using System.Text.Json;
 using Approvals.Host.Tests.Accounts;
+using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.OutOfOffice;
 
 /// <summary>No request waits silently for someone who is away or has left.</summary>
-public sealed class AbsenceTests
+[Collection(WithLocalSite.Name)]
+public sealed class AbsenceTests(SharedLocalSite shared)
 {
-    private const string Erin = "erin@example.com";
-    private const string Finn = "finn@example.com";
-
     private static readonly string Root = LocalSite.Operator;
+
+    private string Erin { get; } = Unique.Email("erin");
+
+    private string Finn { get; } = Unique.Email("finn");
+
+    private string Dba { get; } = Unique.Name("dba");
 
     [MatrixTheory]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Delegate_of_the_only_member_gets_pending_and_new_requests(string provider)
     {
-        await using var site = await LocalSite.StartAsync(provider);
-        using var erin = await site.JoinAsync(Erin, ["approver"], ["dba", "ops"]);
+        var site = await shared.OnAsync(provider);
+        var ops = Unique.Name("ops");
+        using var erin = await site.JoinAsync(Erin, ["approver"], [Dba, ops]);
         using var finn = await site.JoinAsync(Finn, ["approver"]);
-        (await site.JoinAsync("gil@example.com", ["approver"], ["ops"])).Dispose();
-        var covered = await site.AskAsync("group:ops");
-        List<string> stuck = [await site.AskAsync("user:" + Erin), await site.AskAsync("group:dba")];
+        (await site.JoinAsync(Unique.Email("gil"), ["approver"], [ops])).Dispose();
+        var covered = await site.AskAsync("group:" + ops);
+        List<string> stuck = [await site.AskAsync("user:" + Erin), await site.AskAsync("group:" + Dba)];
 
         await LeaveAsync(site);
-        stuck.Add(await site.AskAsync("group:dba"));
+        stuck.Add(await site.AskAsync("group:" + Dba));
 
         foreach (var request in stuck)
             await Eventually.Async(async () => await DelegationsAsync(site, request) == 1, because: request);
         (await DelegationsAsync(site, covered)).ShouldBe(0);
         (await finn.GetAsync(stuck[2]["/api".Length..])).Text.ShouldContain("is out of office until");
-        (await site.CallAsync(Root, HttpMethod.Get, "/people")).Text.ShouldContain("Away until");
-        var vote = await site.CallAsync(Tokens.Create(Finn, ["approver"], []), HttpMethod.Post, stuck[2] + "/approve");
+        (await site.CallAsync(Root, HttpMethod.Get, "/people?q=" + Erin)).Text.ShouldContain("Away until");
+        var vote = await site.CallAsync(Testing.Tokens.Create(Finn, ["approver"], []), HttpMethod.Post, stuck[2] + "/approve");
         vote.Json.GetProperty("status").GetString().ShouldBe("approved", vote.Text);
     }
 
@@ -40,7 +46,7 @@ public sealed class AbsenceTests
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Pending_request_follows_a_corrected_delegate_and_returns_with_the_user(string provider)
     {
-        await using var site = await LocalSite.StartAsync(provider);
+        var site = await shared.OnAsync(provider);
         using var erin = await site.JoinAsync(Erin);
         using var finn = await site.JoinAsync(Finn);
         var now = TimeProvider.System.GetUtcNow();
@@ -54,7 +60,7 @@ public sealed class AbsenceTests
         (await WaitingOnAsync()).ShouldBe("user:" + Erin);
         await SaveAsync("user:" + Finn);
         (await WaitingOnAsync()).ShouldBe("user:" + Finn);
-        using var root = await site.JoinAsync("root@example.com", ["operator"]);
+        using var root = await site.JoinAsync(Unique.Email("root"), ["operator"]);
         (await LocalSite.SubmitAsync(root, "/people/deactivate", ("name", Finn))).Status.ShouldBe(303);
         await Eventually.Async(async () => await WaitingOnAsync() == "user:" + Erin);
 
@@ -72,15 +78,15 @@ public sealed class AbsenceTests
     [Trait("Tier", "CI")]
     public async Task Delegation_of_an_absent_member_ends_when_the_member_leaves_the_group()
     {
-        await using var site = await LocalSite.StartAsync("sqlite");
-        using var root = await site.JoinAsync("root@example.com", ["operator"]);
-        using var erin = await site.JoinAsync(Erin, ["approver"], ["dba"]);
+        var site = await shared.OnAsync("sqlite");
+        using var root = await site.JoinAsync(Unique.Email("root"), ["operator"]);
+        using var erin = await site.JoinAsync(Erin, ["approver"], [Dba]);
         using var finn = await site.JoinAsync(Finn);
-        var request = await site.AskAsync("group:dba");
+        var request = await site.AskAsync("group:" + Dba);
         await LeaveAsync(site);
         await Eventually.Async(async () => await DelegationsAsync(site, request) == 1);
 
-        (await LocalSite.SubmitAsync(root, "/groups/remove", ("group", "dba"), ("name", Erin))).Status.ShouldBe(303);
+        (await LocalSite.SubmitAsync(root, "/groups/remove", ("group", Dba), ("name", Erin))).Status.ShouldBe(303);
 
         await Eventually.Async(async () => $"{(await ReadAsync(site, request)).GetProperty("progress")}".Contains(Finn) is false);
         (await finn.CallAsync(HttpMethod.Post, request + "/approve")).Status.ShouldBe(403);
@@ -92,13 +98,13 @@ public sealed class AbsenceTests
     public async Task Deactivation_names_the_policies_that_it_breaks_and_cancels_own_requests(string provider)
     {
         await using var site = await LocalSite.StartAsync(provider);
-        using var root = await site.JoinAsync("root@example.com", ["operator"]);
-        using var erin = await site.JoinAsync(Erin, ["approver", "requester"], ["dba"]);
-        (await site.JoinAsync(Finn, ["approver"], ["dba"])).Dispose();
+        using var root = await site.JoinAsync(Unique.Email("root"), ["operator"]);
+        using var erin = await site.JoinAsync(Erin, ["approver", "requester"], [Dba]);
+        (await site.JoinAsync(Finn, ["approver"], [Dba])).Dispose();
         await site.CallAsync(Root, HttpMethod.Put, "/api/policies/only-erin", new { approvers = (string[])["user:" + Erin] });
-        await site.CallAsync(Root, HttpMethod.Put, "/api/policies/any-dba", new { approvers = (string[])["group:dba"] });
+        await site.CallAsync(Root, HttpMethod.Put, "/api/policies/any-dba", new { approvers = (string[])["group:" + Dba] });
         var body = new { title = "Access", policy = "any-dba" };
-        var own = await site.CallAsync(Tokens.Create(Erin, ["requester"], []), HttpMethod.Post, "/api/approvals", body);
+        var own = await site.CallAsync(Testing.Tokens.Create(Erin, ["requester"], []), HttpMethod.Post, "/api/approvals", body);
 
         var confirmation = (await root.GetAsync("/people/deactivate?name=" + Erin)).Text;
         (await LocalSite.SubmitAsync(root, "/people/deactivate", ("name", Erin))).Status.ShouldBe(303);
@@ -114,11 +120,11 @@ public sealed class AbsenceTests
     [Trait("Tier", "CI")]
     public async Task Shortage_banner_and_replacement_are_worded_correctly()
     {
-        await using var site = await LocalSite.StartAsync("sqlite");
-        using var root = await site.JoinAsync("root@example.com", ["operator"]);
-        (await site.JoinAsync(Erin, ["approver"], ["dba"])).Dispose();
-        await LocalSite.SubmitAsync(root, "/groups", ("name", "dba"));
-        var (byGroup, byName) = (await site.AskAsync("group:dba"), await site.AskAsync("user:" + Erin));
+        var site = await shared.OnAsync("sqlite");
+        using var root = await site.JoinAsync(Unique.Email("root"), ["operator"]);
+        (await site.JoinAsync(Erin, ["approver"], [Dba])).Dispose();
+        await LocalSite.SubmitAsync(root, "/groups", ("name", Dba));
+        var (byGroup, byName) = (await site.AskAsync("group:" + Dba), await site.AskAsync("user:" + Erin));
         await LocalSite.SubmitAsync(root, "/people/deactivate", ("name", Erin));
 
         var body = new { from = "user:" + Erin, to = "user:" + Finn };
@@ -137,18 +143,18 @@ public sealed class AbsenceTests
     [InlineData("Ann Lee <a@example.com>")]
     public async Task List_of_addresses_is_not_invited_as_one_person(string name)
     {
-        await using var site = await LocalSite.StartAsync("sqlite");
+        var site = await shared.OnAsync("sqlite");
 
         var refused = await site.CallAsync(Root, HttpMethod.Post, "/api/invitations", new { name });
 
         refused.Status.ShouldBe(400);
     }
 
-    private static async Task LeaveAsync(LocalSite site)
+    private async Task LeaveAsync(LocalSite site)
     {
         var now = TimeProvider.System.GetUtcNow();
         var body = new { outOfOffice = new { from = now.AddDays(-1), to = now.AddDays(7), @delegate = "user:" + Finn } };
-        var saved = await site.CallAsync(Tokens.Create(Erin, ["approver"], []), HttpMethod.Put, "/api/preferences", body);
+        var saved = await site.CallAsync(Testing.Tokens.Create(Erin, ["approver"], []), HttpMethod.Put, "/api/preferences", body);
         saved.Status.ShouldBe(200, saved.Text);
     }
 
