@@ -9,6 +9,7 @@ using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Host.Tests.Accounts;
 using Approvals.Host.Tests.PolicyEditor;
+using Approvals.Host.Tests.Support;
 using Approvals.Host.Tests.Support.Browsers;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -16,13 +17,18 @@ namespace Approvals.Host.Tests.Protection;
 
 /// <summary>A name that an earlier version stored keeps working, although it is refused as a new name.</summary>
 [Trait("Tier", "CI")]
-public sealed class EarlierNameTests
+public sealed class EarlierNameTests(SharedLocalSite shared) : IClassFixture<SharedLocalSite>
 {
-    private const string Address = "/api/policies/old";
     private const string Literal = "'stages':[{'rules':[{'from':['group:Team{/X}']}]}]";
     private const string WithFallback = "'stages':[{'rules':[{'from':['group:Team{/X}'],'fallback':['user:ann']}]}]";
 
     private static readonly Caller Author = new(Principal.User("op@example.com"), [], Roles.Operator);
+
+    private string Olga { get; } = Unique.Email("olga");
+
+    private string Policy { get; } = Unique.Name("old");
+
+    private string Address => "/api/policies/" + Policy;
 
     [Theory]
     [InlineData(Literal)]
@@ -30,14 +36,15 @@ public sealed class EarlierNameTests
     [InlineData("'approvers':['user:ann'],'escalation':[{'afterMs':600000,'to':['group:Team{/X}']}]")]
     public async Task Stored_name_that_looks_like_a_lookup_stays_literal_and_a_new_one_is_refused(string terms)
     {
-        await using var site = await StartWithPolicyAsync(terms);
-        using var olga = await site.JoinAsync("olga@example.com", ["operator", "approver"], ["team-red"]);
+        var site = await SiteWithPolicyAsync(terms);
+        using var olga = await site.JoinAsync(Olga, ["operator", "approver"], ["team-red"]);
 
-        var created = await SendAsync(site, HttpMethod.Post, "/api/approvals", "'title':'Go','policy':'old','context':{'x':'-red'}", 201);
+        var request = $"'title':'Go','policy':'{Policy}',";
+        var created = await SendAsync(site, HttpMethod.Post, "/api/approvals", request + "'context':{'x':'-red'}", 201);
         created.Text.ShouldNotContain("team-red");
-        await SendAsync(site, HttpMethod.Post, "/api/approvals", "'title':'Go','policy':'old'," + terms, 201);
-        await SendAsync(site, HttpMethod.Put, "/api/policies", "'policies':{'old':{" + terms + "}}", 200);
-        using var editor = new EditorSession(olga, "old");
+        await SendAsync(site, HttpMethod.Post, "/api/approvals", request + terms, 201);
+        await SendAsync(site, HttpMethod.Put, "/api/policies", "'policies':{'" + Policy + "':{" + terms + "}}", 200);
+        using var editor = new EditorSession(olga, Policy);
         await editor.ReloadAsync();
         await editor.SaveAsync(("description", "Edited"));
         (await site.CallAsync(LocalSite.Operator, HttpMethod.Get, Address)).Text.ShouldContain("group:team{/x}", Case.Sensitive);
@@ -50,14 +57,14 @@ public sealed class EarlierNameTests
     [Fact]
     public async Task Fallback_does_not_turn_a_stored_name_into_a_lookup_and_the_earlier_version_can_be_restored()
     {
-        await using var site = await StartWithPolicyAsync(Literal);
+        var site = await SiteWithPolicyAsync(Literal);
 
         (await SendAsync(site, HttpMethod.Put, Address, WithFallback, 400)).Text.ShouldContain("the requester chooses the group");
         await SendAsync(site, HttpMethod.Put, Address, "'approvers':['user:ann']", 200);
         (await SendAsync(site, HttpMethod.Put, Address, WithFallback, 200)).Text.ShouldContain("group:team{/X}", Case.Sensitive);
         (await SendAsync(site, HttpMethod.Put, Address, Literal, 200)).Text.ShouldNotContain("looks up");
 
-        var created = await SendAsync(site, HttpMethod.Post, "/api/approvals", "'title':'Go','policy':'old'", 201);
+        var created = await SendAsync(site, HttpMethod.Post, "/api/approvals", $"'title':'Go','policy':'{Policy}'", 201);
         var member = Testing.Tokens.Create("kim@example.com", ["approver"], ["team{/x}"]);
         var vote = await site.CallAsync(member, HttpMethod.Post, $"/api/approvals/{JsonNode.Parse(created.Text)!["id"]}/approve");
         vote.Status.ShouldBe(200, vote.Text);
@@ -68,7 +75,7 @@ public sealed class EarlierNameTests
     {
         await using var site = await LocalSite.StartAsync(
             "sqlite", ("Auth:Scim:Token", "a-scim-token-for-these-tests-0123456789"), ("Auth:Local:Enabled", "true"));
-        using var olga = await site.JoinAsync("olga@example.com", ["operator"]);
+        using var olga = await site.JoinAsync(Olga, ["operator"]);
         var keys = site.Host.Services.GetRequiredService<ApiKeyService>();
         var leaked = await keys.CreateAsync(new ApiKeySpec("directory", ["operator"], [], null, null), Author, null, default);
         await keys.RevokeAsync(leaked!.Key.Id, Author, default);
@@ -90,8 +97,8 @@ public sealed class EarlierNameTests
     public async Task Account_whose_name_is_not_one_address_can_be_reset_and_edited()
     {
         const string Name = "ann lee@example.com";
-        await using var site = await LocalSite.StartAsync("sqlite");
-        using var olga = await site.JoinAsync("olga@example.com", ["operator"]);
+        var site = await shared.OnAsync("sqlite");
+        using var olga = await site.JoinAsync(Olga, ["operator"]);
         await SendAsync(site, HttpMethod.Post, "/api/invitations", $"'name':'{Name}'", 400);
         await site.Invitations.IssueAsServerAsync(new(Principal.User(Name), Roles.Approver, []), default);
 
@@ -101,11 +108,11 @@ public sealed class EarlierNameTests
         (await olga.SubmitAsync(page, "/people/edit", ("displayName", "Ann Lee"))).Status.ShouldBe(303);
     }
 
-    private static async Task<LocalSite> StartWithPolicyAsync(string terms)
+    private async Task<LocalSite> SiteWithPolicyAsync(string terms)
     {
-        var site = await LocalSite.StartAsync("sqlite");
+        var site = await shared.OnAsync("sqlite");
         var (document, _) = PolicyValidator.Validate(Json(terms).Deserialize(DomainJson.Compact.PolicyDocument)!, new RequestDefaults());
-        var change = PolicyChange.After(null, "old", document.ShouldNotBeNull(), Author, TimeProvider.System.GetUtcNow(), "salt");
+        var change = PolicyChange.After(null, Policy, document.ShouldNotBeNull(), Author, TimeProvider.System.GetUtcNow(), "salt");
         await site.Host.Services.GetRequiredService<INamedPolicyStore>().AppendAsync([change], AdminCall.Of(Author), default);
         return site;
     }

@@ -6,7 +6,8 @@ using Approvals.Web.Accounts;
 namespace Approvals.Host.Tests.Protection;
 
 /// <summary>Everything that an operator can do to people and groups on a page also has a route and a CLI command.</summary>
-public sealed class PageParityTests
+[Collection(WithSqliteServices.Name)]
+public sealed class PageParityTests(SqliteServices services)
 {
     private const string Patch = "PATCH /api/people/{name}";
 
@@ -30,8 +31,7 @@ public sealed class PageParityTests
     [Fact]
     public async Task Every_page_action_on_people_and_groups_has_a_route_and_a_command()
     {
-        await using var service = new Service("sqlite", null);
-        var routes = AuthorizationTests.RoutesOf(service).ToList();
+        var routes = AuthorizationTests.RoutesOf(services.One).ToList();
         // The CLI's own tests keep this page equal to its command tree.
         var reference = Path.Combine(AppContext.BaseDirectory, "../../../../../docs/reference/command-line.md");
         var commands = await File.ReadAllTextAsync(reference);

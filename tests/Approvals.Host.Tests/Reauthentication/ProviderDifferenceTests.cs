@@ -12,7 +12,8 @@ namespace Approvals.Host.Tests.Reauthentication;
 /// certified provider.
 /// </summary>
 [Trait("Tier", "CI")]
-public sealed class ProviderDifferenceTests
+public sealed class ProviderDifferenceTests(ProviderDifferenceTests.ProviderSite shared)
+    : IClassFixture<ProviderDifferenceTests.ProviderSite>
 {
     private const string Again = "/sign-in/again/provider?returnUrl=%2Fhistory";
     private const string OldSignIn = "your identity provider returned an old sign-in";
@@ -20,13 +21,14 @@ public sealed class ProviderDifferenceTests
     private const string Omitted = "The identity provider omitted auth_time";
     private const int Hour = 3600;
 
+    private string Ann { get; } = Unique.Name("ann");
+
     [Theory]
     [InlineData(true, false)]
     [InlineData(false, true)]
     public async Task Provider_that_ignores_a_max_age_of_zero_confirms_an_old_sign_in(bool honorsPrompt, bool honorsMaxAge)
     {
-        await using var provider = await ScriptedProvider.StartAsync();
-        await using var site = await LocalSite.StartAsync("sqlite", provider.Settings);
+        var (provider, site) = (shared.Provider, shared.Site);
         using var ann = await SignInAsync(site, provider, secondsAgo: Hour);
         var prompt = await CreateKeyAsync(ann);
         prompt.Status.ShouldBe(403);
@@ -67,8 +69,7 @@ public sealed class ProviderDifferenceTests
     [Fact]
     public async Task Provider_that_rejects_the_prompt_is_asked_once_more_without_it()
     {
-        await using var provider = await ScriptedProvider.StartAsync();
-        await using var site = await LocalSite.StartAsync("sqlite", provider.Settings);
+        var (provider, site) = (shared.Provider, shared.Site);
         using var ann = await SignInAsync(site, provider, secondsAgo: Hour);
 
         var denied = await ScriptedProvider.RejectAsync(ann, await StartConfirmationAsync(ann), "access_denied");
@@ -96,7 +97,7 @@ public sealed class ProviderDifferenceTests
         warning.GetProperty("code").GetString().ShouldBe("too-few-approvers");
         warning.GetRawText().ShouldContain(NotAdvertised);
         (await DoctorAsync(site, provider)).ShouldContain("deploy: " + NotAdvertised);
-        var withoutAge = new { approvers = new[] { "user:ann" } };
+        var withoutAge = new { approvers = new[] { "user:" + Ann } };
         var plain = await site.CallAsync(LocalSite.Operator, HttpMethod.Put, "/api/policies/plain", withoutAge);
         plain.Status.ShouldBe(201);
         plain.Text.ShouldNotContain("auth_time");
@@ -139,15 +140,15 @@ public sealed class ProviderDifferenceTests
     }
 
     /// <param name="secondsAgo">The age of the sign-in at the provider. Null omits <c>auth_time</c>.</param>
-    private static Dictionary<string, object> ClaimsOf(int? secondsAgo)
+    private Dictionary<string, object> ClaimsOf(int? secondsAgo)
     {
-        var claims = new Dictionary<string, object>(StringComparer.Ordinal) { ["sub"] = "ann", ["roles"] = "operator approver" };
+        var claims = new Dictionary<string, object>(StringComparer.Ordinal) { ["sub"] = Ann, ["roles"] = "operator approver" };
         if (secondsAgo is { } age)
             claims["auth_time"] = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds() - age;
         return claims;
     }
 
-    private static async Task<BrowserClient> SignInAsync(LocalSite site, ScriptedProvider provider, int? secondsAgo)
+    private async Task<BrowserClient> SignInAsync(LocalSite site, ScriptedProvider provider, int? secondsAgo)
     {
         provider.Claims = ClaimsOf(secondsAgo);
         var browser = site.Host.Visitor();
@@ -158,7 +159,7 @@ public sealed class ProviderDifferenceTests
     private static async Task<NameValueCollection> StartConfirmationAsync(BrowserClient browser) =>
         ScriptedProvider.RequestOf(await browser.GetAsync(Again));
 
-    private static async Task ConfirmAsync(BrowserClient browser, ScriptedProvider provider, int? secondsAgo)
+    private async Task ConfirmAsync(BrowserClient browser, ScriptedProvider provider, int? secondsAgo)
     {
         var request = await StartConfirmationAsync(browser);
         provider.Claims = ClaimsOf(secondsAgo);
@@ -173,11 +174,11 @@ public sealed class ProviderDifferenceTests
     }
 
     private static Task<BrowserResponse> CreateKeyAsync(BrowserClient browser) =>
-        LocalSite.SubmitAsync(browser, "/keys", ("name", "nightly"), ("roles", "requester"), ("days", "30"));
+        LocalSite.SubmitAsync(browser, "/keys", ("name", Unique.Name("nightly")), ("roles", "requester"), ("days", "30"));
 
-    private static async Task<BrowserResponse> SavePolicyAsync(LocalSite site)
+    private async Task<BrowserResponse> SavePolicyAsync(LocalSite site)
     {
-        var policy = new { approvers = new[] { "user:ann" }, maxSignInAgeMs = 300_000 };
+        var policy = new { approvers = new[] { "user:" + Ann }, maxSignInAgeMs = 300_000 };
         var saved = await site.CallAsync(LocalSite.Operator, HttpMethod.Put, "/api/policies/deploy", policy);
         saved.Status.ShouldBeLessThan(300, saved.Text);
         return saved;
@@ -196,5 +197,25 @@ public sealed class ProviderDifferenceTests
         await using var output = new StringWriter();
         await OperatorCommands.RunAsync(["doctor"], () => settings, output, output);
         return output.ToString();
+    }
+
+    /// <summary>For tests in which every token has <c>auth_time</c>, because a server remembers whether its provider omits it.</summary>
+    public sealed class ProviderSite : IAsyncLifetime
+    {
+        public ScriptedProvider Provider { get; private set; } = null!;
+
+        internal LocalSite Site { get; private set; } = null!;
+
+        public async Task InitializeAsync()
+        {
+            Provider = await ScriptedProvider.StartAsync();
+            Site = await LocalSite.StartAsync("sqlite", Provider.Settings);
+        }
+
+        public async Task DisposeAsync()
+        {
+            await Site.DisposeAsync();
+            await Provider.DisposeAsync();
+        }
     }
 }

@@ -1,6 +1,7 @@
 using Approvals.Application.People;
 using Approvals.Channels.Tests.Slack;
 using Approvals.Domain.Principals;
+using Approvals.Host.Tests.Support;
 using Approvals.Host.Tests.Support.Services;
 using Approvals.Storage;
 using Approvals.Testing;
@@ -10,12 +11,13 @@ namespace Approvals.Host.Tests.Scim;
 
 /// <summary>When a directory group grants the approver role, the API, Slack and email links give the same answer.</summary>
 [Trait("Tier", "CI")]
-public sealed class DirectoryRoleTests
+public sealed class DirectoryRoleTests(DirectoryRoleTests.Node shared) : IClassFixture<DirectoryRoleTests.Node>
 {
-    private const string Name = "ann@example.com";
-    private const string SlackId = "U0ANN";
-
     private static readonly User Ci = User.Of("ci@example.com", ["requester"]);
+
+    private string Name { get; } = Unique.Email("ann");
+
+    private string SlackId { get; } = Unique.Name("U0ANN").Replace("-", "", StringComparison.Ordinal);
 
     /// <param name="tokenGroup">The group in the user's token, or null for a token without groups.</param>
     /// <param name="hasCalledApi">Whether the service has seen the token before the votes.</param>
@@ -27,16 +29,10 @@ public sealed class DirectoryRoleTests
     [InlineData(null, false, false)]
     public async Task Role_follows_the_directory_at_every_entry_point(string? tokenGroup, bool hasCalledApi, bool isMember)
     {
-        await using var slack = await FakeSlack.StartAsync();
-        slack.Add(Name, SlackId);
-        await using var service = new Service(
-            DatabaseOptions.Sqlite, null, ("Auth:Scim:Token", ScimClient.Token), ("Auth:Roles:approver:0", "group:engineering"),
-            ("Channels:Default", "in-app"),
-            ("Channels:Slack:BotToken", FakeSlack.Token), ("Channels:Slack:SigningSecret", FakeSlack.Secret), ("Channels:Slack:BaseUrl", slack.Url.ToString()),
-            ("Channels:Email:Host", "localhost"), ("Channels:Email:Port", $"{Ports.Free()}"), ("Channels:Email:FromEmail", "a@example.com"), ("Channels:Email:ConfirmLinks", "true"),
-            ("Channels:Email:ConfirmWithoutSignIn", "true"), ("PublicUrl", "https://approvals.example.com"));
+        shared.Slack.Add(Name, SlackId);
+        var service = shared.Service;
         var directory = new ScimClient(service.Client);
-        var (group, user) = (await directory.CreateGroupAsync("engineering"), await directory.CreateUserAsync(Name));
+        var (group, user) = (shared.Engineering, await directory.CreateUserAsync(Name));
         await directory.AddAsync(group, user);
         var ann = tokenGroup is null ? User.Of(Name, []) : User.Of(Name, [], tokenGroup);
         if (hasCalledApi)
@@ -56,6 +52,36 @@ public sealed class DirectoryRoleTests
             var approval = await service.CreateAsync(Ci, new { title = "Deploy", approvers = new[] { "user:" + Name }, notifyChannels = new[] { "in-app" } });
             await vote(approval);
             return (await approval.Get(Ci)).Expect(200).String("status");
+        }
+    }
+
+    /// <summary>A server with Slack and email links, on which the directory group <c>engineering</c> grants the approver role.</summary>
+    public sealed class Node : IAsyncLifetime
+    {
+        public Service Service { get; private set; } = null!;
+
+        /// <summary>The ID of the group.</summary>
+        public string Engineering { get; private set; } = "";
+
+        internal FakeSlack Slack { get; private set; } = null!;
+
+        public async Task InitializeAsync()
+        {
+            Slack = await FakeSlack.StartAsync();
+            Service = new Service(
+                DatabaseOptions.Sqlite, null, ("Auth:Scim:Token", ScimClient.Token), ("Auth:Roles:approver:0", "group:engineering"),
+                ("Channels:Default", "in-app"), ("Channels:Slack:BotToken", FakeSlack.Token),
+                ("Channels:Slack:SigningSecret", FakeSlack.Secret), ("Channels:Slack:BaseUrl", Slack.Url.ToString()),
+                ("Channels:Email:Host", "localhost"), ("Channels:Email:Port", $"{Ports.Free()}"),
+                ("Channels:Email:FromEmail", "a@example.com"), ("Channels:Email:ConfirmLinks", "true"),
+                ("Channels:Email:ConfirmWithoutSignIn", "true"), ("PublicUrl", "https://approvals.example.com"));
+            Engineering = await new ScimClient(Service.Client).CreateGroupAsync("engineering");
+        }
+
+        public async Task DisposeAsync()
+        {
+            await Service.DisposeAsync();
+            await Slack.DisposeAsync();
         }
     }
 }

@@ -13,8 +13,12 @@ namespace Approvals.Host.Tests.Sessions;
 
 /// <summary>Sessions in the database: on every node, after a restart, and for the people whose sessions they are.</summary>
 [Trait("Tier", "CI")]
-public sealed class SessionStoreTests
+public sealed class SessionStoreTests(SharedBrowserTestHost shared) : IClassFixture<SharedBrowserTestHost>
 {
+    private string Ann { get; } = Unique.Name("ann");
+
+    private string Bob { get; } = Unique.Name("bob");
+
     [Fact]
     public async Task Session_works_on_every_node_and_after_a_restart()
     {
@@ -23,7 +27,7 @@ public sealed class SessionStoreTests
         BrowserClient elsewhere;
         await using (var first = BrowserTestHost.StartOn(database))
         {
-            using var ann = await first.SignedInAsync("ann");
+            using var ann = await first.SignedInAsync(Ann);
             elsewhere = CopyOf(ann, first, second);
             (await elsewhere.GetAsync("/api/approvals/pending")).Status.ShouldBe(200);
         }
@@ -38,14 +42,14 @@ public sealed class SessionStoreTests
     [Fact]
     public async Task Renewal_under_way_does_not_store_a_session_again_after_its_person_was_signed_out()
     {
-        await using var site = BrowserTestHost.Start();
-        using var ann = await site.SignedInAsync("ann");
+        var site = shared.Site;
+        using var ann = await site.SignedInAsync(Ann);
         var key = SessionsOn((await ann.GetAsync("/settings")).Text).ShouldHaveSingleItem();
         var tickets = site.Services.GetRequiredService<SessionTickets>();
         var request = RequestWith(site, ann.Cookies.GetCookies(site.Url)["approvals"]!.Value);
         var ticket = (await tickets.RetrieveAsync(key, request, default)).ShouldNotBeNull();
 
-        await site.Services.GetRequiredService<SignOuts>().SignOutAsync(Principal.User("ann"), key: null, default);
+        await site.Services.GetRequiredService<SignOuts>().SignOutAsync(Principal.User(Ann), key: null, default);
         await tickets.RenewAsync(key, ticket, request, default);
 
         (await site.Services.GetRequiredService<ISessionStore>().FindAsync(Guid.Parse(key), default)).ShouldBeNull();
@@ -54,11 +58,11 @@ public sealed class SessionStoreTests
     [Fact]
     public async Task Cookie_of_one_person_never_becomes_that_of_the_next_at_the_same_browser()
     {
-        await using var site = BrowserTestHost.Start();
-        using var browser = await site.SignedInAsync("ann");
+        var site = shared.Site;
+        using var browser = await site.SignedInAsync(Ann);
         using var copy = CopyOf(browser, site, site);
-        (await browser.SignInAsync("bob")).Status.ShouldBe(303);
-        (await browser.GetAsync("/settings")).Text.ShouldContain("bob");
+        (await browser.SignInAsync(Bob)).Status.ShouldBe(303);
+        (await browser.GetAsync("/settings")).Text.ShouldContain(Bob);
         (await copy.GetAsync("/api/approvals/pending")).Status.ShouldBe(401);
     }
 
@@ -66,7 +70,7 @@ public sealed class SessionStoreTests
     public async Task Unused_session_ends_and_an_open_page_is_no_use()
     {
         await using var site = BrowserTestHost.Start(("Auth:IdleTimeout", "30m"));
-        using var ann = await site.SignedInAsync("ann");
+        using var ann = await site.SignedInAsync(Ann);
         site.AdvanceClock(TimeSpan.FromMinutes(20));
         (await ann.GetAsync("/")).Status.ShouldBe(200);
         site.AdvanceClock(TimeSpan.FromMinutes(45));
@@ -80,13 +84,13 @@ public sealed class SessionStoreTests
     [Fact]
     public async Task Person_sees_the_own_sessions_and_ends_each_of_them()
     {
-        await using var site = BrowserTestHost.Start();
-        using var here = await site.SignedInAsync("ann");
+        var site = shared.Site;
+        using var here = await site.SignedInAsync(Ann);
         using var there = site.Visitor();
         await there.PostFormAsync(
-            "/sign-in", [await there.FormTokenAsync(), ("name", "ann"), ("roles", "approver")],
+            "/sign-in", [await there.FormTokenAsync(), ("name", Ann), ("roles", "approver")],
             ("Sec-Fetch-Site", "same-origin"), ("User-Agent", "Mozilla/5.0 (Windows NT 10.0; Win64; x64; rv:140.0) Gecko/20100101 Firefox/140.0"));
-        using var bob = await site.SignedInAsync("bob");
+        using var bob = await site.SignedInAsync(Bob);
 
         var page = (await here.GetAsync("/settings")).Text;
         page.ShouldContain("Firefox, Windows");
@@ -107,18 +111,19 @@ public sealed class SessionStoreTests
     [Fact]
     public async Task Form_that_one_person_opened_and_another_sends_votes_for_nobody_and_says_so()
     {
-        await using var site = BrowserTestHost.Start();
-        using var ci = await site.SignedInAsync("ci");
-        var asked = await ci.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Deploy", approvers = new[] { "user:ann", "user:bob" } });
+        var site = shared.Site;
+        using var ci = await site.SignedInAsync(Unique.Name("ci"));
+        string[] approvers = ["user:" + Ann, "user:" + Bob];
+        var asked = await ci.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Deploy", approvers });
         var page = $"/approvals/{asked.Json.GetProperty("id").GetString()}";
-        using var browser = await site.SignedInAsync("ann");
+        using var browser = await site.SignedInAsync(Ann);
         var form = FormFields.Of((await browser.GetAsync(page)).Text, page + "/decide");
-        (await browser.SignInAsync("bob")).Status.ShouldBe(303);
+        (await browser.SignInAsync(Bob)).Status.ShouldBe(303);
 
         var answer = await browser.PostFormAsync(page + "/approve", [.. form, ("confirmed", "yes"), ("comment", "Fine.")], ("Sec-Fetch-Site", "same-origin"));
         answer.Status.ShouldBe(400);
-        answer.Text.ShouldContain("now signed in as bob");
-        answer.Text.ShouldContain("You opened this page as ann");
+        answer.Text.ShouldContain("now signed in as " + Bob);
+        answer.Text.ShouldContain("You opened this page as " + Ann);
         (await ci.GetAsync("/api" + page)).Json.GetProperty("votes").GetArrayLength().ShouldBe(0);
     }
 

@@ -18,36 +18,48 @@ namespace Approvals.Host.Tests.Auth.Workloads;
 
 /// <summary>The people who started a run cannot vote on it, or approvers are told that a starter matches nobody.</summary>
 [Trait("Tier", "CI")]
-public sealed class StarterTests
+public sealed class StarterTests(StarterTests.PipelineSite shared) : IClassFixture<StarterTests.PipelineSite>
 {
     private const string Key = "ak_of_the_pipeline_in_the_starter_tests";
-    private const string AnnName = "ann.lee@example.com";
-    private const string Login = "annlee-acme";
     private const string NobodyIsExcluded = "No known person is excluded from voting.";
-
-    private static readonly string Ann = SsoToken("ann", AnnName);
-    private static readonly string Bob = SsoToken("bob", "bob@example.com");
-    private static readonly string[] Team = ["group:team"];
 
     private static readonly (string, string)[] Pipeline =
         [("Auth:ApiKeys:0:Key", Key), ("Auth:ApiKeys:0:Name", "ci"), ("Auth:ApiKeys:0:Roles:0", "requester")];
 
     public static TheoryData<string> Databases => Providers;
 
+    private string AnnName { get; } = Unique.Email("ann.lee");
+
+    private string BobName { get; } = Unique.Email("bob");
+
+    private string Login { get; } = Unique.Name("annlee-acme");
+
+    private string OtherLogin { get; } = Unique.Name("alee");
+
+    private string Group { get; } = Unique.Name("team");
+
+    private string Policy { get; } = Unique.Name("deploy");
+
+    private string Ann => field ??= SsoToken("ann", AnnName);
+
+    private string Bob => field ??= SsoToken("bob", BobName);
+
+    private string[] Team => ["group:" + Group];
+
     [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Unknown_login_is_refused_until_it_has_an_owner_who_then_cannot_vote(string provider)
     {
-        await using var site = await StartWithPeopleAsync(provider);
+        var site = await SharedWithPeopleAsync(provider);
         await PutPolicyAsync(site, new { approvers = Team, requireInitiator = true });
 
         var refused = await CreateAsync(site, Login);
         ShouldBeProblem(refused, 403, "policy-violation");
-        refused.Text.ShouldContain("No known person has the name or login annlee-acme.");
-        refused.Json.GetProperty("detail").GetString()!.ShouldMatch(@": https?://\S+/people/edit\?login=annlee-acme$");
+        refused.Text.ShouldContain($"No known person has the name or login {Login}.");
+        refused.Json.GetProperty("detail").GetString()!.ShouldMatch($@": https?://\S+/people/edit\?login={Login}$");
 
-        var given = await SetLoginsAsync(site, AnnName, "AnnLee-Acme", "user:alee", "alee");
-        NamesIn(given.Json, "logins").ShouldBe(["alee", Login]);
+        var given = await SetLoginsAsync(site, AnnName, Login.ToUpperInvariant(), "user:" + OtherLogin, OtherLogin);
+        NamesIn(given.Json, "logins").ShouldBe([OtherLogin, Login]);
         var created = await CreateAsync(site, Login);
 
         created.Json.GetProperty("initiator").GetString().ShouldBe("user:" + Login);
@@ -63,13 +75,13 @@ public sealed class StarterTests
     [Fact]
     public async Task Known_people_addresses_in_their_domain_and_bots_satisfy_requireInitiator()
     {
-        await using var site = await StartWithPeopleAsync("sqlite");
+        var site = await SharedWithPeopleAsync("sqlite");
         await PutPolicyAsync(site, new { approvers = Team, requireInitiator = true });
         string[][] accepted =
         [
-            ["ann.lee"],
+            [Unique.LocalPartOf(AnnName)],
             ["new@example.com"],
-            ["ann@home.example", "ann.lee"],
+            ["ann@home.example", Unique.LocalPartOf(AnnName)],
             ["timer[bot]"],
             ["timer[bot]", AnnName],
             ["dependabot[bot]", "1+dependabot[bot]@users.noreply.github.com"],
@@ -78,7 +90,7 @@ public sealed class StarterTests
         [
             (["ann@home.example", "alee"], "ann%40home.example"),
             (["timer[bot]", "ann@home.example"], "ann%40home.example"),
-            (["bob@example.com", "ann@home.example"], "ann%40home.example"),
+            ([BobName, "ann@home.example"], "ann%40home.example"),
             (["github-merge-queue[bot]", "1+alee@users.noreply.github.com"], "alee"),
         ];
 
@@ -94,7 +106,7 @@ public sealed class StarterTests
         (await CreateAsync(site, null, AnnName)).Status.ShouldBe(201);
         (await CreateAsync(site, null)).Status.ShouldBe(403);
         await SetLoginsAsync(site, AnnName, "ann@home.example");
-        var scheduled = await CreateAsync(site, "bob@example.com", "ann@home.example");
+        var scheduled = await CreateAsync(site, BobName, "ann@home.example");
         ShouldBeProblem(await PostAsync(site, Ann, scheduled, "approve"), 403, "self-approval");
     }
 
@@ -102,7 +114,7 @@ public sealed class StarterTests
     [MemberData(nameof(Databases))]
     public async Task Retry_inherits_the_starters_of_the_first_request_for_its_commit_until_a_success(string provider)
     {
-        await using var site = await StartWithPeopleAsync(provider);
+        var site = await SharedWithPeopleAsync(provider);
         var cy = SsoToken("cy", "cy@example.com");
         await SignInAsync(site, cy);
         await PutPolicyAsync(site, new { approvers = Team, requireInitiator = true });
@@ -110,14 +122,14 @@ public sealed class StarterTests
 
         var pushed = await DeployAsync(AnnName, commit: 1, others: tenMore);
         (await PostAsync(site, Key, pushed, "cancel")).Status.ShouldBe(200);
-        var retried = await DeployAsync("bob@example.com", commit: 1, others: ["user:bobby"]);
+        var retried = await DeployAsync(BobName, commit: 1, others: ["user:bobby"]);
 
         ShouldBeProblem(await PostAsync(site, Ann, retried, "approve"), 403, "self-approval");
         ShouldBeProblem(await PostAsync(site, SsoToken("n9", "n9@example.com"), retried, "approve"), 403, "self-approval");
-        ExcludedBy(retried).ShouldBe(["user:bob@example.com", "user:" + AnnName]);
+        ExcludedBy(retried).ShouldBe(["user:" + BobName, "user:" + AnnName]);
         NamesIn(retried.Json, "alsoStartedBy").ShouldBe(["user:bobby"], "clients repeat this list to resume the request");
         (await DeployAsync("stranger", commit: 1)).Status.ShouldBe(403, "an inherited starter does not satisfy requireInitiator");
-        ExcludedBy(await DeployAsync("bob@example.com", commit: 1, group: "staging")).ShouldBe(["user:bob@example.com"]);
+        ExcludedBy(await DeployAsync(BobName, commit: 1, group: "staging")).ShouldBe(["user:" + BobName]);
         ExcludedBy(await DeployAsync("cy@example.com", commit: 2)).ShouldBe(["user:cy@example.com"]);
 
         var again = await DeployAsync(AnnName, commit: 1);
@@ -132,7 +144,7 @@ public sealed class StarterTests
             site.CallAsync(Key, HttpMethod.Post, "/api/approvals", new
             {
                 title = "Deploy",
-                policy = "deploy",
+                policy = Policy,
                 concurrency = group,
                 source = Sources.At(commit),
                 initiator = "user:" + initiator,
@@ -168,18 +180,18 @@ public sealed class StarterTests
         }
 
         (await site.SqlAsync(Count)).ShouldBe(1L, "the expired record is deleted");
-        await SetLoginsAsync(site, "bob@example.com", Home);
+        await SetLoginsAsync(site, BobName, Home);
         var retried = await DeployAsync(AnnName, commit: 3);
         ShouldBeProblem(await PostAsync(site, Bob, retried, "approve"), 403, "self-approval");
 
-        await site.CallAsync(Operator, HttpMethod.Post, "/api/people/bob@example.com/erase", new { reason = "Asked to." });
+        await site.CallAsync(Operator, HttpMethod.Post, $"/api/people/{BobName}/erase", new { reason = "Asked to." });
         (await site.SqlAsync(Count)).ShouldBe(0L);
 
         Task<BrowserResponse> DeployAsync(string initiator, int commit, string? other = null, string path = "") =>
             site.CallAsync(Key, HttpMethod.Post, "/api/approvals" + path, new
             {
                 title = "Deploy",
-                policy = "deploy",
+                policy = Policy,
                 concurrency = "production",
                 source = Sources.At(commit),
                 initiator = "user:" + initiator,
@@ -190,14 +202,14 @@ public sealed class StarterTests
     [Fact]
     public async Task Colleague_can_resume_a_request_although_nobody_could_approve_a_retry()
     {
-        await using var site = await StartWithPeopleAsync("sqlite");
-        await PutPolicyAsync(site, new { approvers = (string[])["user:" + AnnName, "user:bob@example.com"] });
+        var site = await SharedWithPeopleAsync("sqlite");
+        await PutPolicyAsync(site, new { approvers = (string[])["user:" + AnnName, "user:" + BobName] });
         using var job = site.Host.Visitor();
         var pushed = await DeployAsync(AnnName, "first");
 
-        var conflict = await DeployAsync("bob@example.com", "first");
+        var conflict = await DeployAsync(BobName, "first");
         var resumed = await DeployAsync(AnnName, "first");
-        var retried = await DeployAsync("bob@example.com", "second");
+        var retried = await DeployAsync(BobName, "second");
 
         ShouldBeProblem(conflict, 422, "idempotency-key-reused");
         conflict.Text.ShouldContain(IdOf(pushed));
@@ -206,7 +218,7 @@ public sealed class StarterTests
 
         Task<BrowserResponse> DeployAsync(string name, string key)
         {
-            var body = new { title = "Deploy", policy = "deploy", concurrency = "db", source = Sources.At(1), initiator = "user:" + name };
+            var body = new { title = "Deploy", policy = Policy, concurrency = "db", source = Sources.At(1), initiator = "user:" + name };
             return job.SendAsync(
                 HttpMethod.Post, "/api/approvals", JsonContent.Create(body), ("Authorization", "Bearer " + Key), ("Idempotency-Key", key));
         }
@@ -216,13 +228,14 @@ public sealed class StarterTests
     [MemberData(nameof(Databases))]
     public async Task Owner_of_a_login_reads_lists_and_cancels_its_runs_and_is_notified(string provider)
     {
-        await using var site = await StartWithPeopleAsync(provider);
-        var eve = SsoToken("eve", "eve@example.com", group: "other");
+        var site = await SharedWithPeopleAsync(provider);
+        var (eveName, login) = (Unique.Email("eve"), Unique.Name("eve-gh"));
+        var eve = SsoToken("eve", eveName, group: "other");
         await SignInAsync(site, eve);
-        await SetLoginsAsync(site, "eve@example.com", "eve-gh");
+        await SetLoginsAsync(site, eveName, login);
         await PutPolicyAsync(site, new { approvers = Team });
-        var (failed, cancelled) = (await CreateAsync(site, "eve-gh"), await CreateAsync(site, "eve-gh"));
-        BrowserResponse[] ofOthers = [await CreateAsync(site, "octocat", "eve-gh"), await CreateAsync(site, "eve")];
+        var (failed, cancelled) = (await CreateAsync(site, login), await CreateAsync(site, login));
+        BrowserResponse[] ofOthers = [await CreateAsync(site, "octocat", login), await CreateAsync(site, Unique.LocalPartOf(eveName))];
 
         (await site.CallAsync(eve, HttpMethod.Get, PathOf(failed))).Status.ShouldBe(200);
         (await PostAsync(site, eve, cancelled, "cancel")).Status.ShouldBe(200);
@@ -236,11 +249,11 @@ public sealed class StarterTests
         await PostAsync(site, Key, failed, "start");
         await PostAsync(site, Key, failed, "result", new { outcome = "failed" });
         var notified = await RecipientsAsync(site, failed, "resultReported");
-        notified.ShouldContain("user:eve@example.com");
-        notified.ShouldNotContain("user:eve-gh");
+        notified.ShouldContain("user:" + eveName);
+        notified.ShouldNotContain("user:" + login);
 
         // Her login must not take the place of her own names in a list.
-        await PutPolicyAsync(site, new { approvers = (string[])["user:eve@example.com"] });
+        await PutPolicyAsync(site, new { approvers = (string[])["user:" + eveName] });
         var assigned = await CreateAsync(site, "octocat");
         (await ListAsync("pending")).ShouldBe([IdOf(assigned)]);
 
@@ -260,7 +273,7 @@ public sealed class StarterTests
         await SignInAsync(site, Ann, Bob);
         await PutPolicyAsync(site, new { approvers = Team, notifyChannels = (string[])["email"] });
         var named = await CreateAsync(site, Outsider, "other@outside.example");
-        var body = new { title = "Deploy", policy = "deploy", initiator = "user:" + Outsider, notifyUsers = (string[])[Outsider] };
+        var body = new { title = "Deploy", policy = Policy, initiator = "user:" + Outsider, notifyUsers = (string[])[Outsider] };
         var listed = await site.CallAsync(Key, HttpMethod.Post, "/api/approvals", body);
 
         await PostAsync(site, Bob, named, "approve");
@@ -274,10 +287,10 @@ public sealed class StarterTests
     [Fact]
     public async Task Policy_version_from_before_0_5_0_also_requires_a_known_person()
     {
-        await using var site = await StartWithPeopleAsync("sqlite");
+        var site = await SharedWithPeopleAsync("sqlite");
         var author = new Caller(Principal.User("op@example.com"), [], Roles.Operator);
         var document = new PolicyDocument { Approvers = Team, RequireInitiator = true };
-        var change = PolicyChange.After(null, "deploy", document, author, TimeProvider.System.GetUtcNow(), "salt");
+        var change = PolicyChange.After(null, Policy, document, author, TimeProvider.System.GetUtcNow(), "salt");
         var payload = change.Row.Payload!.Replace(",\"requiresKnownStarter\":true", "", StringComparison.Ordinal);
         var earlier = change with { Row = change.Row with { Payload = payload } };
         await site.Host.Services.GetRequiredService<INamedPolicyStore>().AppendAsync([earlier], AdminCall.Of(author), default);
@@ -289,7 +302,7 @@ public sealed class StarterTests
     [Fact]
     public async Task Other_starters_cannot_vote_or_become_delegates_and_gain_no_access()
     {
-        await using var site = await StartWithPeopleAsync("sqlite");
+        var site = await SharedWithPeopleAsync("sqlite");
         var outsider = SsoToken("eve", "eve@example.com", group: "other");
         await SignInAsync(site, outsider);
         await PutPolicyAsync(site, new { approvers = Team });
@@ -314,8 +327,9 @@ public sealed class StarterTests
     [Fact]
     public async Task Summary_is_given_for_previews_and_self_approval_but_not_without_starters()
     {
-        await using var site = await StartWithPeopleAsync("sqlite");
-        var body = new { title = "Deploy", approvers = Team, allowSelfApproval = true, alsoStartedBy = (string[])["user:bob"] };
+        var site = await SharedWithPeopleAsync("sqlite");
+        string[] alsoStartedBy = ["user:" + Unique.LocalPartOf(BobName)];
+        var body = new { title = "Deploy", approvers = Team, allowSelfApproval = true, alsoStartedBy };
 
         var preview = await site.CallAsync(Key, HttpMethod.Post, "/api/approvals/preview", body);
         var created = await site.CallAsync(Key, HttpMethod.Post, "/api/approvals", body);
@@ -332,7 +346,7 @@ public sealed class StarterTests
     [Fact]
     public async Task Invalid_starters_and_logins_are_refused()
     {
-        await using var site = await StartWithPeopleAsync("sqlite");
+        var site = await SharedWithPeopleAsync("sqlite");
         string?[][] invalid = [["group:team"], [null], [""], [.. Enumerable.Range(0, 21).Select(number => $"user:n{number}")]];
 
         foreach (var names in invalid)
@@ -350,7 +364,7 @@ public sealed class StarterTests
     [Fact]
     public async Task Login_that_is_given_later_excludes_its_owner_from_pending_requests()
     {
-        await using var site = await StartWithPeopleAsync("sqlite");
+        var site = await SharedWithPeopleAsync("sqlite");
         var allowance = new { sameAs = (string[])["/target"], uses = 5, forMs = 3_600_000 };
         await PutPolicyAsync(site, new { approvers = Team, allowance });
         var started = await CreateAsync(site, Login);
@@ -375,37 +389,40 @@ public sealed class StarterTests
     [MemberData(nameof(Databases))]
     public async Task Name_or_login_of_another_person_is_taken(string provider)
     {
-        await using var site = await StartWithPeopleAsync(provider);
-        var withoutIssuer = Testing.Tokens.Create("cy", ["approver"], ["team"]);
+        var site = await SharedWithPeopleAsync(provider);
+        var (cy, login) = (Unique.Name("cy"), Unique.Name("octocat"));
+        var withoutIssuer = Testing.Tokens.Create(cy, ["approver"], [Group]);
         await SignInAsync(site, withoutIssuer);
+        var start = await site.SqlAsync("SELECT coalesce(max(position), 0) FROM admin_log");
 
-        ShouldBeProblem(await SetLoginsAsync(site, AnnName, Login, "bob@example.com"), 409, "name-taken");
-        ShouldBeProblem(await SetLoginsAsync(site, AnnName, "cy"), 409, "name-taken");
-        (await SetLoginsAsync(site, "cy", "octocat")).Status.ShouldBe(200);
-        ShouldBeProblem(await SetLoginsAsync(site, AnnName, "Octocat"), 409, "name-taken");
-        (await SetLoginsAsync(site, "cy", "octocat")).Status.ShouldBe(200);
+        ShouldBeProblem(await SetLoginsAsync(site, AnnName, Login, BobName), 409, "name-taken");
+        ShouldBeProblem(await SetLoginsAsync(site, AnnName, cy), 409, "name-taken");
+        (await SetLoginsAsync(site, cy, login)).Status.ShouldBe(200);
+        ShouldBeProblem(await SetLoginsAsync(site, AnnName, login.ToUpperInvariant()), 409, "name-taken");
+        (await SetLoginsAsync(site, cy, login)).Status.ShouldBe(200);
 
         await PutPolicyAsync(site, new { approvers = Team });
-        ShouldBeProblem(await PostAsync(site, withoutIssuer, await CreateAsync(site, "octocat"), "approve"), 403, "self-approval");
-        (await LoginsAsync(site, "cy")).ShouldBe(["octocat"]);
+        ShouldBeProblem(await PostAsync(site, withoutIssuer, await CreateAsync(site, login), "approve"), 403, "self-approval");
+        (await LoginsAsync(site, cy)).ShouldBe([login]);
         (await LoginsAsync(site, AnnName)).ShouldBeEmpty();
-        (await site.SqlAsync("SELECT count(*) FROM admin_log WHERE type = 'person.updated'")).ShouldBe(1L);
+        (await site.SqlAsync($"SELECT count(*) FROM admin_log WHERE type = 'person.updated' AND position > {start}")).ShouldBe(1L);
     }
 
     [MatrixTheory]
     [MemberData(nameof(Databases))]
     public async Task Login_on_an_invitation_is_known_immediately_and_a_taken_one_stores_nothing(string provider)
     {
-        await using var site = await StartWithPeopleAsync(provider);
-        using var admin = await site.JoinAsync("admin@example.com", ["operator"]);
+        var site = await SharedWithPeopleAsync(provider);
+        var (cy, login) = (Unique.Email("cy"), Unique.Name("cy-acme"));
+        using var admin = await site.JoinAsync(Unique.Email("admin"), ["operator"]);
         await PutPolicyAsync(site, new { approvers = Team, requireInitiator = true });
-        (await CreateAsync(site, "cy-acme")).Status.ShouldBe(403);
+        (await CreateAsync(site, login)).Status.ShouldBe(403);
 
-        await SubmitAsync(admin, "/people/invite", ("name", "cy@example.com"), ("logins", "cy-acme"), ("manager", AnnName));
+        await SubmitAsync(admin, "/people/invite", ("name", cy), ("logins", login), ("manager", AnnName));
 
-        (await CreateAsync(site, "cy-acme")).Status.ShouldBe(201);
+        (await CreateAsync(site, login)).Status.ShouldBe(201);
         // The page checks first, so only a concurrent change gets this far.
-        var late = new InvitationSpec(Principal.User("di@example.com"), null, null) { Logins = [Principal.User("cy-acme")] };
+        var late = new InvitationSpec(Principal.User("di@example.com"), null, null) { Logins = [Principal.User(login)] };
         (await site.Invitations.IssueAsServerAsync(late, default)).ShouldBeNull();
         (await admin.GetAsync("/people/edit?name=di@example.com")).Status.ShouldBe(404);
     }
@@ -418,8 +435,8 @@ public sealed class StarterTests
         (await admin.GetAsync("/people")).Text.ShouldContain("/people/edit?name=user%3Aann.lee");
 
         var saved = await SubmitAsync(admin, "/people/logins", ("name", AnnName), ("logins", $"{Login}\r\n alee \r\n"));
-        var taken = await SubmitAsync(admin, "/people/logins", ("name", "bob@example.com"), ("logins", "alee"));
-        var invalid = await SubmitAsync(admin, "/people/logins", ("name", "bob@example.com"), ("logins", "group:team"));
+        var taken = await SubmitAsync(admin, "/people/logins", ("name", BobName), ("logins", "alee"));
+        var invalid = await SubmitAsync(admin, "/people/logins", ("name", BobName), ("logins", "group:team"));
 
         (await FollowAsync(admin, saved)).VisibleText().ShouldContain("Changes saved.");
         taken.Status.ShouldBe(409);
@@ -434,17 +451,18 @@ public sealed class StarterTests
     [InlineData(true)]
     public async Task Logins_of_a_local_account_pass_to_the_SSO_user_who_gets_its_name(bool hasSignedInBefore)
     {
-        await using var site = await StartWithPeopleAsync("sqlite");
+        var site = await SharedWithPeopleAsync("sqlite");
         await PutPolicyAsync(site, new { approvers = Team });
-        using var local = await site.JoinAsync("dana@example.com");
-        await SetLoginsAsync(site, "dana@example.com", "dreyes");
+        var (name, login) = (Unique.Email("dana"), Unique.Name("dreyes"));
+        using var local = await site.JoinAsync(name);
+        await SetLoginsAsync(site, name, login);
         if (hasSignedInBefore)
-            await SignInAsync(site, SsoToken("dana", "d.reyes@example.com"));
+            await SignInAsync(site, SsoToken("dana", Unique.Email("d.reyes")));
 
-        var dana = SsoToken("dana", "dana@example.com");
+        var dana = SsoToken("dana", name);
         await SignInAsync(site, dana);
 
-        ShouldBeProblem(await PostAsync(site, dana, await CreateAsync(site, "dreyes"), "approve"), 403, "self-approval");
+        ShouldBeProblem(await PostAsync(site, dana, await CreateAsync(site, login), "approve"), 403, "self-approval");
     }
 
     [MatrixTheory(CiCases = 1)]
@@ -482,17 +500,17 @@ public sealed class StarterTests
         await using var server = new RestoredSite(provider, Pipeline);
         await server.StartAsync();
         await SignInAsync(server.Site, Ann, Bob);
-        await SetLoginsAsync(server.Site, "bob@example.com", "alee", "removed");
+        await SetLoginsAsync(server.Site, BobName, "alee", "removed");
         await server.BackUpAsync();
-        await SetLoginsAsync(server.Site, "bob@example.com");
+        await SetLoginsAsync(server.Site, BobName);
         await SetLoginsAsync(server.Site, AnnName, "alee", Login);
 
         var output = await server.RestoreAsync();
 
         (await LoginsAsync(server.Site, AnnName)).ShouldBe(["alee", Login]);
-        (await LoginsAsync(server.Site, "bob@example.com")).ShouldBe(["removed"]);
+        (await LoginsAsync(server.Site, BobName)).ShouldBe(["removed"]);
         (await server.Site.CallAsync(Operator, HttpMethod.Get, "/api/audit/admin?type=person.updated")).Text.ShouldContain(Login);
-        output.ShouldContain("person.updated user:bob@example.com");
+        output.ShouldContain("person.updated user:" + BobName);
     }
 
     [Fact]
@@ -511,24 +529,31 @@ public sealed class StarterTests
         output.ShouldContain($"{Login} (added to user:{AnnName})");
     }
 
-    private static string SsoToken(string subject, string email, string group = "team")
+    private string SsoToken(string subject, string email, string? group = null)
     {
         var now = TimeProvider.System.GetUtcNow();
         return Testing.Tokens.Of(new
         {
             iss = "https://sso.example.com",
-            oid = subject,
+            oid = $"{subject} of {Group}",
             tid = "tenant",
             sub = email,
             roles = (string[])["approver", "requester"],
-            groups = new[] { group },
+            groups = new[] { group ?? Group },
             // A token takes a name from its holder only if it is newer than the holder's claim to the name.
             iat = now.AddSeconds(30).ToUnixTimeSeconds(),
             exp = now.AddHours(12).ToUnixTimeSeconds(),
         });
     }
 
-    private static async Task<LocalSite> StartWithPeopleAsync(string provider)
+    private async Task<LocalSite> SharedWithPeopleAsync(string provider)
+    {
+        var site = await shared.OnAsync(provider);
+        await SignInAsync(site, Ann, Bob);
+        return site;
+    }
+
+    private async Task<LocalSite> StartWithPeopleAsync(string provider)
     {
         var site = await StartAsync(provider, Pipeline);
         await SignInAsync(site, Ann, Bob);
@@ -541,14 +566,14 @@ public sealed class StarterTests
             (await site.CallAsync(token, HttpMethod.Get, "/api/me")).Status.ShouldBe(200);
     }
 
-    private static async Task PutPolicyAsync(LocalSite site, object policy) =>
-        (await site.CallAsync(Operator, HttpMethod.Put, "/api/policies/deploy", policy)).Status.ShouldBeInRange(200, 201);
+    private async Task PutPolicyAsync(LocalSite site, object policy) =>
+        (await site.CallAsync(Operator, HttpMethod.Put, "/api/policies/" + Policy, policy)).Status.ShouldBeInRange(200, 201);
 
-    private static Task<BrowserResponse> CreateAsync(LocalSite site, string? initiator, params string[] others) =>
+    private Task<BrowserResponse> CreateAsync(LocalSite site, string? initiator, params string[] others) =>
         site.CallAsync(Key, HttpMethod.Post, "/api/approvals", new
         {
             title = "Deploy",
-            policy = "deploy",
+            policy = Policy,
             context = new { target = "shop" },
             initiator = initiator is null ? null : "user:" + initiator,
             alsoStartedBy = others.Select(name => "user:" + name),
@@ -557,10 +582,10 @@ public sealed class StarterTests
     [Fact]
     public async Task Login_is_stored_as_its_platform_reports_it()
     {
-        await using var site = await StartWithPeopleAsync("sqlite");
-        (await SetLoginsAsync(site, AnnName, "alee, annlee")).Status.ShouldBe(400);
-        (await SetLoginsAsync(site, AnnName, "@annlee")).Status.ShouldBe(200);
-        (await LoginsAsync(site, AnnName)).ShouldBe(["annlee"]);
+        var site = await SharedWithPeopleAsync("sqlite");
+        (await SetLoginsAsync(site, AnnName, $"{OtherLogin}, {Login}")).Status.ShouldBe(400);
+        (await SetLoginsAsync(site, AnnName, "@" + Login)).Status.ShouldBe(200);
+        (await LoginsAsync(site, AnnName)).ShouldBe([Login]);
     }
 
     private static Task<BrowserResponse> SetLoginsAsync(LocalSite site, string name, params string?[] logins) =>
@@ -568,8 +593,8 @@ public sealed class StarterTests
 
     private static async Task<List<string?>> LoginsAsync(LocalSite site, string name)
     {
-        var people = (await site.CallAsync(Operator, HttpMethod.Get, "/api/people")).Json.GetProperty("items").EnumerateArray();
-        return NamesIn(people.Single(person => person.GetProperty("name").GetString() == "user:" + name), "logins");
+        var people = (await site.CallAsync(Operator, HttpMethod.Get, "/api/people?limit=200")).Json.GetProperty("items");
+        return NamesIn(people.EnumerateArray().Single(person => person.GetProperty("name").GetString() == "user:" + name), "logins");
     }
 
     private static Task<BrowserResponse> PostAsync(
@@ -609,5 +634,11 @@ public sealed class StarterTests
     {
         response.Status.ShouldBe(status, response.Text);
         response.Text.ShouldContain(code);
+    }
+
+    /// <summary>Servers that know the key of the pipeline.</summary>
+    public sealed class PipelineSite : SharedLocalSite
+    {
+        private protected override Task<LocalSite> StartServerAsync(string provider) => StartAsync(provider, Pipeline);
     }
 }
