@@ -1,20 +1,25 @@
 using Approvals.Host.Tests.Accounts;
+using Approvals.Host.Tests.Review;
+using Approvals.Host.Tests.Support;
 using Approvals.Host.Tests.Support.Browsers;
 
 namespace Approvals.Host.Tests.Inbox;
 
-public sealed class InboxSelectionTests
+[Collection(WithRequestPages.Name)]
+public sealed class InboxSelectionTests(SharedLocalSite shared)
 {
     private const string Batch = "/approvals/batch";
 
-    private static readonly string[] Approvers = ["user:ann@example.com"];
+    private readonly string annName = Unique.Email("ann");
+
+    private string[] Approvers => ["user:" + annName];
 
     [Fact]
     [Trait("Tier", "CI")]
     public async Task Select_all_leaves_out_the_three_of_50_requests_that_drop_tables()
     {
-        await using var site = await LocalSite.StartAsync("sqlite");
-        using var ann = await site.JoinAsync("ann@example.com");
+        var site = await shared.OnAsync("sqlite");
+        using var ann = await site.JoinAsync(annName);
         var all = new List<(string, string)>();
         for (var number = 1; number <= 50; number++)
         {
@@ -41,21 +46,21 @@ public sealed class InboxSelectionTests
     [Trait("Tier", "CI")]
     public async Task Approver_filters_pending_and_decided_requests_by_policy()
     {
-        await using var site = await LocalSite.StartAsync("sqlite");
-        using var ann = await site.JoinAsync("ann@example.com", ["approver"]);
-        foreach (var policy in (string[])["deploy", "expenses", "unrelated"])
+        var site = await shared.OnAsync("sqlite");
+        using var ann = await site.JoinAsync(annName, ["approver"]);
+        foreach (var policy in (string[])["inbox-deploy", "inbox-expenses", "inbox-unrelated"])
             await site.CallAsync(LocalSite.Operator, HttpMethod.Put, "/api/policies/" + policy, new { approvers = Approvers });
-        var release = await AskAsync(site, new { title = "Release", policy = "deploy" });
-        var lunch = await AskAsync(site, new { title = "Lunch", policy = "expenses" });
+        var release = await AskAsync(site, new { title = "Release", policy = "inbox-deploy" });
+        var lunch = await AskAsync(site, new { title = "Lunch", policy = "inbox-expenses" });
 
-        (await ann.TextAsync("/")).ShouldContain("Policy Any deploy expenses Priority");
-        var pending = (await ann.GetAsync("/?policy=deploy")).Text;
-        pending.ShouldContain($"/approvals/{release}?policy=deploy");
+        (await ann.TextAsync("/")).ShouldContain("Policy Any inbox-deploy inbox-expenses Priority");
+        var pending = (await ann.GetAsync("/?policy=inbox-deploy")).Text;
+        pending.ShouldContain($"/approvals/{release}?policy=inbox-deploy");
         pending.ShouldNotContain(lunch);
 
         foreach (var id in new[] { release, lunch })
             await ann.CallAsync(HttpMethod.Post, $"/api/approvals/{id}/approve");
-        var decided = (await ann.GetAsync("/?status=approved&policy=expenses")).Text;
+        var decided = (await ann.GetAsync("/?status=approved&policy=inbox-expenses")).Text;
         decided.ShouldContain(lunch);
         decided.ShouldNotContain(release);
     }

@@ -1,14 +1,17 @@
 using System.Text.RegularExpressions;
 using Approvals.Host.Tests.Accounts;
+using Approvals.Host.Tests.Review;
+using Approvals.Host.Tests.Support;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Layout;
 
 /// <summary>A new installation shows only what a small team needs.</summary>
+[Collection(WithRequestPages.Name)]
 [Trait("Tier", "CI")]
-public sealed partial class FirstDayTests
+public sealed partial class FirstDayTests(SharedLocalSite shared)
 {
-    private static readonly string Job = Tokens.Create("job@example.com", ["requester"], []);
+    private readonly string job = Testing.Tokens.Create(Unique.Email("job"), ["requester"], []);
 
     [Fact]
     public async Task Navigation_is_short_and_shows_allowances_once_a_policy_offers_them()
@@ -31,10 +34,11 @@ public sealed partial class FirstDayTests
     [Fact]
     public async Task Simple_request_says_each_thing_once()
     {
-        await using var site = await LocalSite.StartAsync("sqlite");
-        using var ann = await site.JoinAsync("ann@example.com");
-        var body = new { title = "Deploy", approvers = (string[])["user:ann@example.com"], context = new { command = "./deploy.sh" } };
-        var path = "/approvals/" + (await site.CallAsync(Job, HttpMethod.Post, "/api/approvals", body)).Json.GetProperty("id");
+        var site = await shared.OnAsync("sqlite");
+        var name = Unique.Email("ann");
+        using var ann = await site.JoinAsync(name);
+        var body = new { title = "Deploy", approvers = (string[])["user:" + name], context = new { command = "./deploy.sh" } };
+        var path = "/approvals/" + (await site.CallAsync(job, HttpMethod.Post, "/api/approvals", body)).Json.GetProperty("id");
         await LocalSite.SubmitAsync(ann, path + "/approve", ("confirmed", "yes"));
 
         var page = (await ann.GetAsync(path)).Text;
@@ -52,14 +56,14 @@ public sealed partial class FirstDayTests
     [InlineData("auditor")]
     public async Task Invitation_gives_the_checked_roles(string roles)
     {
-        await using var site = await LocalSite.StartAsync("sqlite");
-        using var olga = await site.JoinAsync("olga@example.com", ["operator"]);
+        var site = await shared.OnAsync("sqlite");
+        var name = Unique.Email("ben");
+        using var olga = await site.JoinAsync(Unique.Email("olga"), ["operator"]);
 
-        await LocalSite.SubmitAsync(
-            olga, "/people/invite", [("name", "ben@example.com"), .. roles.Split(' ').Select(role => ("roles", role))]);
+        await LocalSite.SubmitAsync(olga, "/people/invite", [("name", name), .. roles.Split(' ').Select(role => ("roles", role))]);
 
-        var people = (await site.CallAsync(LocalSite.Operator, HttpMethod.Get, "/api/people")).Json.GetProperty("items").EnumerateArray();
-        var ben = people.Single(person => person.GetProperty("name").ValueEquals("user:ben@example.com"));
+        var people = (await site.CallAsync(LocalSite.Operator, HttpMethod.Get, "/api/people?limit=200")).Json.GetProperty("items");
+        var ben = people.EnumerateArray().Single(person => person.GetProperty("name").ValueEquals("user:" + name));
         ben.GetProperty("roles").EnumerateArray().Select(role => role.GetString()).ShouldBe(roles.Split(' '), ignoreOrder: true);
     }
 
@@ -80,8 +84,8 @@ public sealed partial class FirstDayTests
     [Fact]
     public async Task History_finds_a_person_by_full_name()
     {
-        await using var site = await LocalSite.StartAsync("sqlite");
-        using var olga = await site.JoinAsync("olga@example.com", ["operator"]);
+        var site = await shared.OnAsync("sqlite");
+        using var olga = await site.JoinAsync(Unique.Email("olga"), ["operator"]);
         await LocalSite.SubmitAsync(olga, "/people/invite", ("name", "b@example.com"), ("displayName", "Ben Okafor"), ("roles", "auditor"));
 
         (await olga.GetAsync("/history?q=Ben+Okafor")).Text.ShouldMatch("approver=user(:|%3A)b(@|%40)example.com");
@@ -91,14 +95,15 @@ public sealed partial class FirstDayTests
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Short_ID_finds_only_a_request_that_the_caller_may_read(string provider)
     {
-        await using var site = await LocalSite.StartAsync(provider);
+        var site = await shared.OnAsync(provider);
         var body = new { title = "Deploy", approvers = (string[])["user:ann@example.com"] };
-        var id = (await site.CallAsync(Job, HttpMethod.Post, "/api/approvals", body)).Json.GetProperty("id").GetString()!;
+        var id = (await site.CallAsync(job, HttpMethod.Post, "/api/approvals", body)).Json.GetProperty("id").GetString()!;
         var path = "/api/approvals/ids?endsWith=" + id[^8..].ToUpperInvariant();
 
-        (await site.CallAsync(Job, HttpMethod.Get, path)).Text.ShouldBe($$"""{"items":["{{id}}"]}""");
-        (await site.CallAsync(Tokens.Create("eve", ["requester"], []), HttpMethod.Get, path)).Text.ShouldBe("""{"items":[]}""");
-        (await site.CallAsync(Job, HttpMethod.Get, "/api/approvals/ids?endsWith=%25")).Status.ShouldBe(400);
+        (await site.CallAsync(job, HttpMethod.Get, path)).Text.ShouldBe($$"""{"items":["{{id}}"]}""");
+        var stranger = Testing.Tokens.Create("eve", ["requester"], []);
+        (await site.CallAsync(stranger, HttpMethod.Get, path)).Text.ShouldBe("""{"items":[]}""");
+        (await site.CallAsync(job, HttpMethod.Get, "/api/approvals/ids?endsWith=%25")).Status.ShouldBe(400);
     }
 
     private static List<string> SidebarOf(string page) => [.. SidebarLink().Matches(page).Select(link => link.Groups["label"].Value)];

@@ -1,13 +1,18 @@
 using Approvals.Host.Tests.Accounts;
+using Approvals.Host.Tests.Support;
 using Approvals.Host.Tests.Support.Browsers;
 using Approvals.Testing;
 
 namespace Approvals.Host.Tests.Offers;
 
 /// <summary>An expense claim, from its approval to a second submission.</summary>
-public abstract class ClaimTests(string provider) : IAsyncLifetime
+/// <remarks>The class has its own server, because everyone can use its policies.</remarks>
+public abstract class ClaimTests(SharedLocalSite shared, string provider) : IClassFixture<SharedLocalSite>, IAsyncLifetime
 {
     private const string Comment = "Only 59 EUR will be paid";
+
+    private readonly string policyName = Unique.Name("expenses");
+    private readonly string annName = Unique.Email("ann");
 
     private LocalSite site = null!;
     private BrowserClient rita = null!;
@@ -15,17 +20,17 @@ public abstract class ClaimTests(string provider) : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        site = await LocalSite.StartAsync(provider);
-        rita = await site.JoinAsync("rita@example.com", ["requester"]);
-        ann = await site.JoinAsync("ann@example.com");
-        await PutPolicyAsync("user:ann@example.com");
+        site = await shared.OnAsync(provider);
+        rita = await site.JoinAsync(Unique.Email("rita"), ["requester"]);
+        ann = await site.JoinAsync(annName);
+        await PutPolicyAsync("user:" + annName);
     }
 
-    public async Task DisposeAsync()
+    public Task DisposeAsync()
     {
         rita.Dispose();
         ann.Dispose();
-        await site.DisposeAsync();
+        return Task.CompletedTask;
     }
 
     [Fact]
@@ -70,7 +75,7 @@ public abstract class ClaimTests(string provider) : IAsyncLifetime
 
         var id = await ClaimAsync(title);
 
-        var notice = $"{subject} was already approved by ann@example.com on .*{Comment}";
+        var notice = $"{subject} was already approved by {annName} on .*{Comment}";
         (await rita.TextAsync("/approvals/" + id)).ShouldMatch(notice);
         (await ann.TextAsync("/approvals/" + id)).ShouldMatch(notice);
         (await ann.TextAsync("/embed/cards/" + id)).ShouldMatch(notice);
@@ -125,8 +130,9 @@ public abstract class ClaimTests(string provider) : IAsyncLifetime
     public async Task Approver_who_may_not_read_the_first_claim_learns_only_that_it_was_approved()
     {
         await ApprovedClaimAsync();
-        using var bob = await site.JoinAsync("bob@example.com");
-        await PutPolicyAsync("user:bob@example.com");
+        var bobName = Unique.Email("bob");
+        using var bob = await site.JoinAsync(bobName);
+        await PutPolicyAsync("user:" + bobName);
 
         var page = await bob.TextAsync("/approvals/" + await ClaimAsync());
 
@@ -142,12 +148,12 @@ public abstract class ClaimTests(string provider) : IAsyncLifetime
             new { name = "receipt", label = "Receipt", type = "link" },
         ];
         var policy = new { everyone = true, approvers = new[] { approver }, form };
-        (await site.CallAsync(LocalSite.Operator, HttpMethod.Put, "/api/policies/expenses", policy)).Status.ShouldBeOneOf(200, 201);
+        (await site.CallAsync(LocalSite.Operator, HttpMethod.Put, "/api/policies/" + policyName, policy)).Status.ShouldBeOneOf(200, 201);
     }
 
     private async Task<string> ClaimAsync(string title = "Train ticket", int amount = 89)
     {
-        var body = new { title, policy = "expenses", context = new { amount, receipt = "https://example.com/ticket.pdf" } };
+        var body = new { title, policy = policyName, context = new { amount, receipt = "https://example.com/ticket.pdf" } };
         return (await rita.CallAsync(HttpMethod.Post, "/api/approvals", body)).Json.GetProperty("id").GetString()!;
     }
 
@@ -160,7 +166,7 @@ public abstract class ClaimTests(string provider) : IAsyncLifetime
 }
 
 [Trait("Tier", "CI")]
-public sealed class SqliteClaimTests() : ClaimTests("sqlite");
+public sealed class SqliteClaimTests(SharedLocalSite shared) : ClaimTests(shared, "sqlite");
 
 [Trait("Tier", "Release")]
-public sealed class PostgresClaimTests() : ClaimTests("postgres");
+public sealed class PostgresClaimTests(SharedLocalSite shared) : ClaimTests(shared, "postgres");

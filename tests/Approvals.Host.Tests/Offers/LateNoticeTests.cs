@@ -1,26 +1,30 @@
 using Approvals.Host.Tests.Accounts;
-using Approvals.Testing;
+using Approvals.Host.Tests.Review;
+using Approvals.Host.Tests.Support;
 
 namespace Approvals.Host.Tests.Offers;
 
 /// <summary>A notice that appears while a page is open holds the approval once.</summary>
+[Collection(WithRequestPages.Name)]
 [Trait("Tier", "CI")]
-public sealed class LateNoticeTests
+public sealed class LateNoticeTests(SharedLocalSite shared)
 {
-    private static readonly string Job = Tokens.Create("job@example.com", ["requester"], []);
+    private readonly string job = Testing.Tokens.Create(Unique.Email("job"), ["requester"], []);
+    private readonly string annName = Unique.Email("ann");
+    private readonly string bobName = Unique.Email("bob");
 
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Approval_waits_until_the_newer_request_was_seen(bool isBulk)
     {
-        await using var site = await LocalSite.StartAsync("sqlite");
-        using var ann = await site.JoinAsync("ann@example.com");
-        var body = new { title = "Deploy", workflowId = "shop", approvers = (string[])["user:ann@example.com"] };
-        var created = (await site.CallAsync(Job, HttpMethod.Post, "/api/approvals", body)).Json;
+        var site = await shared.OnAsync("sqlite");
+        using var ann = await site.JoinAsync(annName);
+        var body = new { title = "Deploy", workflowId = Guid.NewGuid(), approvers = (string[])["user:" + annName] };
+        var created = (await site.CallAsync(job, HttpMethod.Post, "/api/approvals", body)).Json;
         var id = created.GetProperty("id").GetString();
         var seen = await KeysAsync();
-        await site.CallAsync(Job, HttpMethod.Post, "/api/approvals", body);
+        await site.CallAsync(job, HttpMethod.Post, "/api/approvals", body);
 
         (await ApproveAsync(seen)).ShouldContain("there is new information");
         (await StatusAsync()).ShouldBe("pending");
@@ -31,7 +35,7 @@ public sealed class LateNoticeTests
             .Split('"').ElementAtOrDefault(1) ?? "";
 
         async Task<string?> StatusAsync() =>
-            (await site.CallAsync(Job, HttpMethod.Get, $"/api/approvals/{id}")).Json.GetProperty("status").GetString();
+            (await site.CallAsync(job, HttpMethod.Get, $"/api/approvals/{id}")).Json.GetProperty("status").GetString();
 
         async Task<string> ApproveAsync(string keys)
         {
@@ -44,15 +48,16 @@ public sealed class LateNoticeTests
     [Fact]
     public async Task Comments_of_votes_and_of_each_author_are_shown_and_hold_an_approval_on_the_page()
     {
-        await using var site = await LocalSite.StartAsync("sqlite");
-        using var ann = await site.JoinAsync("ann@example.com");
-        using var bob = await site.JoinAsync("bob@example.com");
-        var created = await site.CallAsync(Job, HttpMethod.Post, "/api/approvals", new { title = "Pay", requireMinApprovers = 2 });
+        var site = await shared.OnAsync("sqlite");
+        using var ann = await site.JoinAsync(annName);
+        using var bob = await site.JoinAsync(bobName);
+        var body = new { title = "Pay", approvers = (string[])["user:" + annName, "user:" + bobName], requireMinApprovers = 2 };
+        var created = await site.CallAsync(job, HttpMethod.Post, "/api/approvals", body);
         var page = $"/approvals/{created.Json.GetProperty("id")}";
 
         await ann.CallAsync(HttpMethod.Post, $"/api{page}/approve", new { comment = "Only if Legal agrees" });
         for (var reminder = 0; reminder < 5; reminder++)
-            await site.CallAsync(Job, HttpMethod.Post, $"/api{page}/comments", new { text = "Still waiting" });
+            await site.CallAsync(job, HttpMethod.Post, $"/api{page}/comments", new { text = "Still waiting" });
 
         var warning = (await bob.GetAsync($"/api{page}/vote-warning")).Text;
         warning.ShouldContain("Only if Legal agrees");
@@ -63,17 +68,19 @@ public sealed class LateNoticeTests
     [Fact]
     public async Task Last_delegate_of_a_chain_sees_the_reason_of_each_delegation()
     {
-        await using var site = await LocalSite.StartAsync("sqlite");
-        using var ann = await site.JoinAsync("ann@example.com");
-        using var bob = await site.JoinAsync("bob@example.com");
-        using var cy = await site.JoinAsync("cy@example.com");
-        using var dee = await site.JoinAsync("dee@example.com");
-        var body = new { title = "Pay", approvers = (string[])["user:ann@example.com", "user:dee@example.com"] };
-        var request = $"/api/approvals/{(await site.CallAsync(Job, HttpMethod.Post, "/api/approvals", body)).Json.GetProperty("id")}";
+        var site = await shared.OnAsync("sqlite");
+        using var ann = await site.JoinAsync(annName);
+        using var bob = await site.JoinAsync(bobName);
+        var cyName = Unique.Email("cy");
+        var deeName = Unique.Email("dee");
+        using var cy = await site.JoinAsync(cyName);
+        using var dee = await site.JoinAsync(deeName);
+        var body = new { title = "Pay", approvers = (string[])["user:" + annName, "user:" + deeName] };
+        var request = $"/api/approvals/{(await site.CallAsync(job, HttpMethod.Post, "/api/approvals", body)).Json.GetProperty("id")}";
 
         var path = request + "/delegate";
-        var first = await ann.CallAsync(HttpMethod.Post, path, new { to = "user:bob@example.com", reason = "Check the IBAN" });
-        var second = await bob.CallAsync(HttpMethod.Post, path, new { to = "user:cy@example.com", reason = "On a train" });
+        var first = await ann.CallAsync(HttpMethod.Post, path, new { to = "user:" + bobName, reason = "Check the IBAN" });
+        var second = await bob.CallAsync(HttpMethod.Post, path, new { to = "user:" + cyName, reason = "On a train" });
 
         (first.Status, second.Status).ShouldBe((200, 200), first.Text + second.Text);
         var warning = (await cy.GetAsync(request + "/vote-warning")).Text;

@@ -10,7 +10,8 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Silence;
 
 /// <summary>A deadline sends its queries together, and only a limited number of deadlines do so at once.</summary>
-public sealed class EvidenceConcurrencyTests
+/// <remarks>The class has its own server, because a local group changes which queries a deadline sends.</remarks>
+public sealed class EvidenceConcurrencyTests(SharedLocalSite shared) : IClassFixture<SharedLocalSite>
 {
     private const int Limit = SilenceEvidenceReader.MaxConcurrentDeadlines;
 
@@ -19,7 +20,7 @@ public sealed class EvidenceConcurrencyTests
     [Fact]
     public async Task Last_query_is_sent_before_an_earlier_one_is_answered()
     {
-        await using var site = await LocalSite.StartAsync("sqlite");
+        var site = await shared.OnAsync("sqlite");
         var request = await AskAsync(site);
 
         var reading = ReaderOf(site).ReadAsync(request, default);
@@ -32,7 +33,7 @@ public sealed class EvidenceConcurrencyTests
     [Fact]
     public async Task Deadlines_beyond_the_limit_wait_and_continue_after_a_failure()
     {
-        await using var site = await LocalSite.StartAsync("sqlite");
+        var site = await shared.OnAsync("sqlite");
         var request = await AskAsync(site);
         var reader = ReaderOf(site);
 
@@ -48,7 +49,7 @@ public sealed class EvidenceConcurrencyTests
     [Fact]
     public async Task Cancelled_deadline_leaves_the_queue_without_a_query()
     {
-        await using var site = await LocalSite.StartAsync("sqlite");
+        var site = await shared.OnAsync("sqlite");
         var request = await AskAsync(site);
         var reader = ReaderOf(site);
         var earlier = Enumerable.Range(0, Limit).Select(_ => reader.ReadAsync(request, default)).ToList();

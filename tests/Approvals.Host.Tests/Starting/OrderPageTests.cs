@@ -1,38 +1,36 @@
 using System.Text.Json;
 using Approvals.Host.Tests.Accounts;
+using Approvals.Host.Tests.Review;
+using Approvals.Host.Tests.Support;
 using Approvals.Host.Tests.Support.Browsers;
 
 namespace Approvals.Host.Tests.Starting;
 
 /// <summary>The order of starts and the end of a hold on the pages, without JavaScript.</summary>
+/// <remarks>The tests of freezes and statistics have their own servers.</remarks>
+[Collection(WithRequestPages.Name)]
 [Trait("Tier", "CI")]
-public sealed class OrderPageTests : IAsyncLifetime
+public sealed class OrderPageTests(SharedLocalSite shared) : IDisposable
 {
     private const long Hour = 3_600_000;
 
-    private static readonly string[] Approvers = ["user:ann@example.com"];
+    private readonly string annName = Unique.Email("ann");
 
-    private LocalSite site = null!;
     private BrowserClient olga = null!;
     private BrowserClient ann = null!;
 
-    public async Task InitializeAsync()
-    {
-        site = await LocalSite.StartAsync("sqlite");
-        olga = await site.JoinAsync("olga@example.com", ["operator", "requester"]);
-        ann = await site.JoinAsync("ann@example.com");
-    }
+    private string[] Approvers => ["user:" + annName];
 
-    public async Task DisposeAsync()
+    public void Dispose()
     {
-        olga.Dispose();
-        ann.Dispose();
-        await site.DisposeAsync();
+        olga?.Dispose();
+        ann?.Dispose();
     }
 
     [Fact]
     public async Task Approver_sees_the_other_runs_and_releases_a_dead_one()
     {
+        await JoinAsync(await shared.OnAsync("sqlite"));
         var body = new { title = "Deploy", approvers = Approvers, concurrency = "production" };
         var old = await ApproveAsync(await AskAsync(body));
         var dead = await ApproveAsync(await AskAsync(body));
@@ -59,6 +57,7 @@ public sealed class OrderPageTests : IAsyncLifetime
     [Fact]
     public async Task Dead_run_is_released_on_its_own_page_and_then_shows_that()
     {
+        await JoinAsync(await shared.OnAsync("sqlite"));
         var dead = await ApproveAsync(await AskAsync(new { title = "Deploy", approvers = Approvers, concurrency = "production" }));
         (await olga.CallAsync(HttpMethod.Post, $"/api{dead}/start", new { reportsResult = true })).Status.ShouldBe(200);
         (await ann.TextAsync(dead)).ShouldContain("Release this run");
@@ -76,6 +75,8 @@ public sealed class OrderPageTests : IAsyncLifetime
     [Fact]
     public async Task Superseded_approval_is_not_listed_as_usable()
     {
+        await using var site = await LocalSite.StartAsync("sqlite");
+        await JoinAsync(site);
         var old = await ApproveAsync(await AskAsync(new { title = "Old build", approvers = Approvers, concurrency = "shop" }));
         var newer = await ApproveAsync(await AskAsync(new { title = "New build", approvers = Approvers, concurrency = "shop" }));
         (await olga.CallAsync(HttpMethod.Post, $"/api{newer}/start", new { })).Status.ShouldBe(200);
@@ -93,12 +94,13 @@ public sealed class OrderPageTests : IAsyncLifetime
     [Fact]
     public async Task Superseded_request_does_not_promise_a_start_after_its_hold()
     {
+        await JoinAsync(await shared.OnAsync("sqlite"));
         var rules = new { approvers = Approvers, shareConcurrency = true };
-        (await olga.CallAsync(HttpMethod.Put, "/api/policies/deploy", rules)).Status.ShouldBe(201);
+        (await olga.CallAsync(HttpMethod.Put, "/api/policies/order", rules)).Status.ShouldBe(201);
         var notBefore = TimeProvider.System.GetUtcNow().AddHours(8);
-        var scheduled = await AskAsync(new { title = "Build", policy = "deploy", concurrency = "shop", workflowId = "ci", notBefore });
+        var scheduled = await AskAsync(new { title = "Build", policy = "order", concurrency = "shop", workflowId = "ci", notBefore });
         (await ann.TextAsync(scheduled)).ShouldContain("stays on hold");
-        var hotfix = await ApproveAsync(await AskAsync(new { title = "Hotfix", policy = "deploy", concurrency = "shop" }));
+        var hotfix = await ApproveAsync(await AskAsync(new { title = "Hotfix", policy = "order", concurrency = "shop" }));
 
         (await olga.CallAsync(HttpMethod.Post, $"/api{hotfix}/start", new { reportsResult = true })).Status.ShouldBe(200);
 
@@ -112,6 +114,8 @@ public sealed class OrderPageTests : IAsyncLifetime
     [InlineData(0.5, "on hold until", "will be rejected")]
     public async Task Page_names_only_what_comes_first_during_a_freeze(double hours, string first, string later)
     {
+        await using var site = await LocalSite.StartAsync("sqlite");
+        await JoinAsync(site);
         var until = TimeProvider.System.GetUtcNow().AddHours(hours);
         (await olga.CallAsync(HttpMethod.Post, "/api/freezes", new { reason = "Holidays", until })).Status.ShouldBe(201);
         var request = await AskAsync(new { title = "Deploy", approvers = Approvers, validForMs = Hour, timeoutMs = 4 * Hour });
@@ -129,6 +133,7 @@ public sealed class OrderPageTests : IAsyncLifetime
     [Fact]
     public async Task Approver_sees_both_ends_of_a_start_window()
     {
+        await JoinAsync(await shared.OnAsync("sqlite"));
         var day = FormattableString.Invariant($"{TimeProvider.System.GetUtcNow().AddDays(3):yyyy-MM-dd}");
         var request = await AskAsync(new { title = "Migrate", approvers = Approvers, notBefore = day + "T21:00:00Z", validForMs = Hour });
 
@@ -140,6 +145,7 @@ public sealed class OrderPageTests : IAsyncLifetime
     [Fact]
     public async Task Deploy_template_names_its_environment_and_its_validity_can_be_edited()
     {
+        await JoinAsync(await shared.OnAsync("sqlite"));
         var editor = await olga.GetAsync("/new-policy?from=deploy");
 
         var review = await olga.SubmitAsync(
@@ -149,6 +155,12 @@ public sealed class OrderPageTests : IAsyncLifetime
         var policy = (await olga.GetAsync("/api/policies/production-deploy")).Json;
         policy.GetProperty("validForMs").GetInt64().ShouldBe(96 * Hour);
         policy.GetProperty("environment").GetString().ShouldBe("production");
+    }
+
+    private async Task JoinAsync(LocalSite site)
+    {
+        olga = await site.JoinAsync(Unique.Email("olga"), ["operator", "requester"]);
+        ann = await site.JoinAsync(annName);
     }
 
     private async Task<string> AskAsync(object body) =>
