@@ -8,6 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
+using OpenTelemetry.Metrics;
 
 namespace Approvals.Host.Tests.Support;
 
@@ -27,6 +28,7 @@ internal sealed class InProcessServer(
         {
             services.Replace(ServiceDescriptor.Singleton<INodeExit, HostExit>());
             UseCheapPasswordHashes(services);
+            UseSmallMetricBuffers(services);
             changeServices(services);
         });
     }
@@ -36,6 +38,13 @@ internal sealed class InProcessServer(
     {
         var hasher = new PasswordHasher<object>(Options.Create(new PasswordHasherOptions { IterationCount = 1 }));
         services.Replace(ServiceDescriptor.Singleton<IPasswordHasher<object>>(hasher));
+    }
+
+    /// <summary>With room for 2,000 series, each metric is a large object, and every second start causes a full collection.</summary>
+    private static void UseSmallMetricBuffers(IServiceCollection services)
+    {
+        var small = new MetricStreamConfiguration { CardinalityLimit = 500 };
+        services.ConfigureOpenTelemetryMeterProvider(metrics => metrics.AddView("*", small));
     }
 
     /// <summary>Stops the server instead of the process, which also runs the tests.</summary>
