@@ -26,8 +26,6 @@ REQUEST = {
     "context": {"build": 4711, "replicas": 3},
 }
 POLICY: dict[str, object] = {"approvers": [f"user:{APPROVER}"]}
-AUTOMATIC_POLICY: dict[str, object] = {
-    **POLICY, "autoApprove": {"not": {"path": "/ask", "op": "exists"}}}
 SCHEDULE = {
     "reason": "Weekend", "policies": ["{unused_policy}"], "timeZone": "UTC",
     "weekly": [{"from": "Fri 16:00", "until": "Mon 08:00"}],
@@ -175,7 +173,7 @@ def populate(
     calls like the rest if the build has no deployments.
     """
     server = subjects.server
-    subjects.send("PUT /api/policies/automatic", AUTOMATIC_POLICY)
+    subjects.send("PUT /api/policies/automatic", {"autoApprove": True})
     services = SERVICES if count else 1
     if count:
         create_originals(server, database)

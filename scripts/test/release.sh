@@ -29,7 +29,7 @@ share_compiled_assemblies() {
   done
 }
 
-previous_release=6ed655a2613f22aa72eb11caa030924908833f53
+previous_release=374ee552f307d79482dc9604eb633d8ec6b8bc17
 
 # Builds only the .NET client of the previous release, for the comparison of its public API.
 provide_released_client() {
@@ -38,11 +38,11 @@ provide_released_client() {
   export APPROVALS_RELEASED_CLIENT
 }
 
-# Builds the previous release and its predecessor once. The server of 0.7.0 is named in APPROVALS_RELEASED_HOST_0_7, for example.
+# Builds the previous release and its predecessor once. The server of 0.8.0 is named in APPROVALS_RELEASED_HOST_0_8, for example.
 provide_released_servers() {
   local -A commits=(
-    [0.6.0]=0efb1ef80afec750fe2847d72c34a0be15cf6c05
-    [0.7.0]=$previous_release
+    [0.7.0]=6ed655a2613f22aa72eb11caa030924908833f53
+    [0.8.0]=$previous_release
   )
   local version server
   step "earlier releases"

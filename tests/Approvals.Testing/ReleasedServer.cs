@@ -4,7 +4,10 @@ namespace Approvals.Testing;
 public static class ReleasedServer
 {
     /// <summary>The server of the only release that can run beside this build.</summary>
-    public static string Previous => Of("0.7.0");
+    public static string Previous => Of("0.8.0");
+
+    /// <summary>The server of the release before <see cref="Previous"/>, which this build and its clients refuse.</summary>
+    public static string Predecessor => Of("0.7.0");
 
     /// <summary>The commit of <see cref="Previous"/>, after which its folder is named.</summary>
     public static string PreviousCommit => Path.GetFileName(Path.GetDirectoryName(Previous))!;

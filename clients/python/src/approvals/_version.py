@@ -1,3 +1,3 @@
 """The version in `User-Agent`. A test compares it with the release's."""
 
-VERSION = "0.8.0"
+VERSION = "0.9.0"
