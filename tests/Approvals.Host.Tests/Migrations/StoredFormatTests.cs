@@ -21,7 +21,8 @@ namespace Approvals.Host.Tests.Migrations;
 /// <summary>
 /// Opens databases that released versions made, and asks everything again that those were asked. Answers may have new fields, and are the same otherwise.
 /// The databases and the answers are in <c>StoredFormats</c>; <c>record.py</c> there makes them with a real host. Format 1 had other migrations, 0001 to 0009.
-/// Format 2 has today's 0001 to 0014. Formats 3 to 9 (versions 0.1.0 to 0.7.0) end with 0028, 0035, 0043, 0047, 0052, 0056 and 0059.
+/// Format 2 has today's 0001 to 0014. Formats 3 to 10 (versions 0.1.0 to 0.8.0) end with 0028, 0035, 0043, 0047, 0052, 0056, 0059
+/// and 0066.
 /// </summary>
 [Trait("Tier", "CI")]
 public sealed partial class StoredFormatTests : IDisposable
@@ -43,6 +44,8 @@ public sealed partial class StoredFormatTests : IDisposable
     }
 
     [MatrixTheory]
+    [InlineData(10, "sqlite")]
+    [InlineData(10, "postgres")]
     [InlineData(9, "sqlite")]
     [InlineData(9, "postgres")]
     [InlineData(8, "sqlite")]
@@ -67,7 +70,7 @@ public sealed partial class StoredFormatTests : IDisposable
         var database = await RestoreAsync(format, provider);
         await using var webhooks = await Receiver.StartAsync();
         var clock = await SetClockAsync(format, provider, database);
-        await using var service = Start(provider, database, webhooks, [clock, .. SettingsOf(format)]);
+        await using var service = Start(provider, database, webhooks, [clock, .. SettingsOf(format), .. KeySettingsOf(format, provider)]);
         var rebuilds = service.Services.GetRequiredService<IRebuildStatus>();
         await service.Services.GetRequiredService<Readiness>().WhenSchemaPrepared;
         await Eventually.Async(async () => (await rebuilds.PendingAsync(default)).Count == 0, because: "a rebuild did not finish");
@@ -75,7 +78,8 @@ public sealed partial class StoredFormatTests : IDisposable
         // The service sends the messages that wait, so what it says of them changes meanwhile.
         var waiting = lines[0].GetProperty("waiting").EnumerateObject().ToDictionary(message => message.Name, message => message.Value.GetString());
         var differences = new List<Difference>();
-        foreach (var line in lines.Skip(1))
+        // The keys are listed first, because a call with a stored key changes its time of last use.
+        foreach (var line in lines.Skip(1).OrderByDescending(line => line.GetProperty("path").ValueEquals("/api/keys")))
         {
             var path = line.GetProperty("path").GetString()!;
             var now = await service.GetAsync(UserOf(line.GetProperty("as")), path);
@@ -131,6 +135,9 @@ public sealed partial class StoredFormatTests : IDisposable
             await ContinueAttemptsAsync(service, lines[0].GetProperty("attempts"));
             await ContinueFeedbackAsync(service, lines[0].GetProperty("feedback"));
         }
+
+        if (format >= 10)
+            await ContinueDeploymentsAsync(service, lines[0].GetProperty("deployments"));
 
         var overdue = new Approval(service, lines[0].GetProperty("overdue").GetString()!);
         (await overdue.Decided(Auditor)).Cause.ShouldBe("timeout");
@@ -437,6 +444,8 @@ public sealed partial class StoredFormatTests : IDisposable
         {
             var copy = Path.Combine(directory, "approvals.db");
             File.Copy(PathOf(format, "sqlite.db"), copy);
+            if (format >= 10)
+                File.Copy(PathOf(format, "sqlite.key"), copy + ".key");
             return copy;
         }
 

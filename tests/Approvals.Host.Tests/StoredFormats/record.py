@@ -6,9 +6,13 @@
 writes FOLDER/sqlite.db or FOLDER/postgres.sql, and the answers beside it as FOLDER/sqlite.jsonl or FOLDER/postgres.jsonl. For postgres, PGHOST, PGPORT
 and PGUSER name a server. Each round makes some 40 approvals in every state. The host must know only what the first version knew: what is newer is done
 if the host describes it.
+
+From version 0.8.0, it also writes FOLDER/sqlite.key or FOLDER/postgres.key,
+which encrypts the keys in the database.
 """
 import base64, hashlib, hmac, http.client, http.server, json, os, re, shutil, signal, socket, sqlite3, subprocess, sys, tempfile, threading, time
 import urllib.parse, urllib.request
+from typing import Any
 
 SIGNING_KEY = "a-signing-key-of-the-tests-32-bytes-and-more"
 API_KEY = "ak_of_the_program_that_asks_in_these_tests"
@@ -104,6 +108,8 @@ class Host:
         self.has_freezes = "/api/freezes" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"]
         self.has_starts = "/api/approvals/{id}/start" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"]
         self.has_attempts = "/api/freeze-schedules" in self.send(None, "GET", "/openapi/v1.json")[1]["paths"]
+        paths = self.send(None, "GET", "/openapi/v1.json")[1]["paths"]
+        self.has_deployments = "/api/deployments" in paths
 
     def is_ready(self):
         if self.process.poll() is not None:
@@ -551,6 +557,218 @@ class Round:
         return ids
 
 
+class Deployments:
+    """Records the deployments of version 0.8.0 in one round."""
+
+    def __init__(self, round: Round, deployer: Service) -> None:
+        self.round = round
+        self.host = round.host
+        self.deployer = deployer
+        # The IDs of the requests that the test continues.
+        self.ids: dict[str, str] = {}
+
+    def run(self) -> dict[str, str]:
+        self.promote_and_roll_back()
+        self.deploy_instances()
+        self.freeze()
+        self.hide()
+        self.change_environment()
+        self.name_initiators()
+        self.convert_argument()
+        return self.ids
+
+    def service(self, name: str) -> str:
+        return f"{name}-{self.round.number}"
+
+    def draft(
+        self, policy: str, service: str, commit: int, **more: Any
+    ) -> dict[str, Any]:
+        """A request whose source is compared with the server's baseline."""
+        group = {"policy": policy, "service": self.service(service)}
+        if "concurrency" in more:
+            group["concurrency"] = more["concurrency"]
+        path = "/api/baseline?" + urllib.parse.urlencode(group)
+        baseline = self.host.must(self.deployer, "GET", path)["commits"]
+        source = {
+            "repository": f"https://github.com/example/{service}",
+            "ref": "main",
+            "commits": commits_between(0, commit),
+            "comparisons": [compare(commit, int(id[0])) for id in baseline],
+            **more.pop("source", {}),
+        }
+        return {**group, "source": source, **more}
+
+    def ask(self, policy: str, service: str, commit: int, **more: Any) -> str:
+        body = self.draft(policy, service, commit, **more)
+        created = self.host.must(self.deployer, "POST", "/api/approvals", body)
+        self.round.made.append((created["id"], self.deployer))
+        return str(created["id"])
+
+    def approve(self, id: str) -> str:
+        self.round.act(BOB, id, "approve")
+        return id
+
+    def start(self, id: str) -> str:
+        body = {"reportsResult": True}
+        self.round.act(self.deployer, id, "start", body, key=f"run-{id}")
+        return id
+
+    def deploy(self, id: str, outcome: str = "succeeded") -> str:
+        self.start(id)
+        self.round.act(self.deployer, id, "result", {"outcome": outcome})
+        return id
+
+    def promote_and_roll_back(self) -> None:
+        """Commit 1 is live in production, because 2 was rolled back."""
+        for commit in (1, 2):
+            self.deploy(self.ask("staging", "shop", commit))
+            self.deploy(self.approve(self.ask("production", "shop", commit)))
+        self.deploy(self.ask("rollback", "shop", 1, rollback=True))
+        self.deploy(self.ask("staging", "shop", 3))
+        self.deploy(self.ask("staging", "shop", 4), "failed")
+        self.deploy(
+            self.ask("staging", "shop", 5, source={"uncommittedCount": 2})
+        )
+        for not_promoted in (4, 5, 6):
+            self.ask("production", "shop", not_promoted)
+        self.ids["promoted"] = self.ask("production", "shop", 3)
+        self.ids["oldBuild"] = self.ask("staging", "shop", 3)
+
+    def deploy_instances(self) -> None:
+        """One instance was erased, and the other is still deploying."""
+        erased = self.deploy(self.ask("staging", "api", 1, concurrency="us"))
+        self.round.act(OLIVER, erased, "erase", {"reason": "Asked for"})
+        europe = {"concurrency": "eu"}
+        first = self.ask(
+            "staging", "api", 1, source={"paths": ["api"]}, **europe
+        )
+        self.ids["running"] = self.start(first)
+        self.ids["waiting"] = self.ask("staging", "api", 2, **europe)
+
+    def freeze(self) -> None:
+        self.deploy(self.ask("staging", "billing", 1))
+        self.ids["frozen"] = self.approve(self.ask("production", "billing", 1))
+        scope = {
+            "environments": ["production"],
+            "services": [self.service("billing")],
+        }
+        freeze = {"reason": "Payments fail", "except": ["rollback"], **scope}
+        self.host.must(OLIVER, "POST", "/api/freezes", freeze)
+        # The span is days away, so it holds nothing during a test.
+        later = time.gmtime(time.time() + 3 * DAY / 1000)
+        day = time.strftime("%a", later).lower()
+        schedule = {
+            "reason": "Weekly settlement",
+            "timeZone": "Europe/Berlin",
+            "weekly": [{"from": f"{day} 09:00", "until": f"{day} 17:00"}],
+            **scope,
+        }
+        self.host.must(OLIVER, "POST", "/api/freeze-schedules", schedule)
+
+    def hide(self) -> None:
+        self.deploy(self.ask("staging", "retired", 1))
+        service = self.service("retired")
+        operator = new_browser(("Authorization", f"Bearer {OLIVER.token}"))
+        page = f"/deployments?service={service}"
+        fields = {"service": service}
+        submit(self.host, operator, page, fields, "/deployments/hide")
+
+    def change_environment(self) -> None:
+        policy = self.service("moved")
+        path = f"/api/policies/{policy}"
+        terms = {"approvers": [f"user:{BOB.name}"], "timeoutMs": LONG}
+        self.host.must(OLIVER, "PUT", path, {**terms, "environment": "test"})
+        self.ids["moved"] = self.approve(self.ask(policy, "docs", 1))
+        self.host.must(OLIVER, "PUT", path, {**terms, "environment": "demo"})
+
+    def name_initiators(self) -> None:
+        """The run of commit 2 is refused, because nobody knows its starter."""
+        self.ids["login"] = self.ask(
+            "initiated", "mail", 1, initiator="user:bob-on-github"
+        )
+        body = self.draft(
+            "initiated", "mail", 2, initiator="user:ann@home.example"
+        )
+        status, _ = self.host.send(
+            self.deployer, "POST", "/api/approvals", body
+        )
+        if status != 403:
+            raise SystemExit(f"An unknown initiator got the status {status}.")
+
+    def convert_argument(self) -> None:
+        call = {"name": "refund", "arguments": {"amount": 500}}
+        self.ids["converted"] = self.round.ask(
+            "Untyped input is fixed to an argument",
+            context={"toolCall": call},
+            inputs=[{"name": "amount"}],
+        )
+
+
+def commits_between(older: int, newer: int) -> list[dict[str, str]]:
+    """Part of a linear history, newest first. A hash repeats the number."""
+    return [
+        {
+            "id": str(number) * 40,
+            "subject": f"Change {number} — größer",
+            "at": f"2026-01-0{number}T09:00:00Z",
+        }
+        for number in range(newer, older, -1)
+    ]
+
+
+def compare(head: int, other: int) -> dict[str, Any]:
+    added = commits_between(other, head)
+    removed = commits_between(head, other)
+    relation = "same"
+    if added:
+        relation = "ahead"
+    if removed:
+        relation = "behind"
+    return {
+        "with": str(other) * 40,
+        "relation": relation,
+        "added": {"count": len(added), "commits": added},
+        "removed": {"count": len(removed), "commits": removed},
+    }
+
+
+def set_up_environments(host: Host, count: int) -> Service:
+    """Creates the policies of version 0.8.0, and returns their requester."""
+    key = {"name": "deployer", "roles": ["requester"]}
+    deployer = Service(host.must(OLIVER, "POST", "/api/keys", key)["key"])
+    production = {"environment": "production", "promoteFrom": "staging"}
+    services = [
+        f"{name}-{number}"
+        for name in ("shop", "billing")
+        for number in range(1, count + 1)
+    ]
+    example = {
+        "name": "Shop", "service": "shop-1", "expect": {"status": "approved"}
+    }
+    policies = {
+        "staging": {
+            "environment": "staging",
+            "autoApprove": True,
+            "examples": [example],
+        },
+        "production": {
+            **production,
+            "services": services,
+            "approvers": [f"user:{BOB.name}"],
+        },
+        "rollback": {**production, "autoApprove": True},
+        "initiated": {
+            "environment": "production",
+            "approvers": ["group:platform", "group:security"],
+            "requireInitiator": True,
+        },
+    }
+    for name, policy in policies.items():
+        body = {"timeoutMs": LONG, **policy}
+        host.must(OLIVER, "PUT", f"/api/policies/{name}", body)
+    return deployer
+
+
 def in_days(days):
     return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() + days * DAY / 1000))
 
@@ -750,6 +968,20 @@ def record(host, rounds, out):
         read(OLIVER, "/api/freezes")
     if host.has_attempts:
         read(OLIVER, "/api/freeze-schedules")
+    if host.has_deployments:
+        read(ALICE, "/api/deployments")
+        for name in ("staging", "production", "rollback", "initiated"):
+            read(OLIVER, f"/api/policies/{name}")
+        for service in ("shop-1", "api-1", "retired-1"):
+            read(ALICE, f"/api/deployments/runs?service={service}")
+        for query in (
+            "service=shop-1",
+            "environment=production",
+            "result=failed",
+            "changesRequested=true",
+        ):
+            page = f"{query}&to={now}&limit={limit}"
+            read(ALICE, f"/api/approvals/history?{page}")
     if host.has_starts:
         for automatic in ("true", "false"):
             read(ALICE, f"/api/approvals/history?automatic={automatic}&to={now}&limit={limit}")
@@ -766,7 +998,14 @@ def main(dll, folder, provider, count):
     else:
         database = {"Database__Provider": "sqlite"}
     host = Host(os.path.abspath(dll), work, database)
+    key_file = os.path.join(work, "data", "approvals.db.key")
     try:
+        # A server generates its key file only beside a SQLite database.
+        if host.has_deployments and provider == "postgres":
+            key_file = os.path.join(work, "postgres.key")
+            with open(key_file, "w") as file:
+                print(part(os.urandom(48)), file=file)
+            database["DataProtection__KeyFile"] = "postgres.key"
         if host.has_results:
             # Earlier versions refuse these settings. Only policy notices use email, and nothing listens on that port.
             job = Workload(work)
@@ -802,6 +1041,10 @@ def main(dll, folder, provider, count):
         if host.has_attempts:
             local["attempts"] = [one.run_attempts() for one in rounds][0]
             local["feedback"] = [one.run_feedback() for one in rounds][0]
+        if host.has_deployments:
+            deployer = set_up_environments(host, count)
+            ids = [Deployments(one, deployer).run() for one in rounds]
+            local["deployments"] = {"key": deployer.token, **ids[0]}
         if host.has_results:
             leave_policy_notices(host)
         for one in rounds:
@@ -857,6 +1100,8 @@ def main(dll, folder, provider, count):
             # Without the lines that are only for psql.
             file.writelines(line for line in dump.splitlines(keepends=True) if not re.match(r"\\(un)?restrict ", line))
         subprocess.check_call(["dropdb", name])
+    if host.has_deployments:
+        shutil.copyfile(key_file, os.path.join(folder, f"{provider}.key"))
     shutil.rmtree(work)
     print(f"{sum(len(one.made) for one in rounds)} approvals, {len(lines)} answers, {len(waiting)} deliveries wait")
 
