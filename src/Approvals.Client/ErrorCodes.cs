@@ -12,7 +12,7 @@ public static class ErrorCodes
     /// <summary>The call was not sent, because the token file or the GitHub Actions token endpoint supplied no token.</summary>
     public const string TokenUnavailable = "token-unavailable";
 
-    /// <summary>The response shows that the server is older than 0.7.0. The call may have had its effect. Do not retry it.</summary>
+    /// <summary>The response shows that the server is older than 0.8.0. The call may have had its effect. Do not retry it.</summary>
     public const string ServerTooOld = "server-too-old";
 
     /// <summary>The commit that the request names is no longer checked out, so the client did not run the action.</summary>

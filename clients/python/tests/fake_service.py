@@ -110,6 +110,7 @@ def approval(status: str = "approved", **fields: Any) -> Dict[str, Any]:
         "effectiveStatus": status,
         "decision": decision,
         "attempts": 0,
+        "deployment": None,
         **fields,
     }
 

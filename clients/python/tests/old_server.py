@@ -11,7 +11,7 @@ from approvals._calls import Call
 
 from .test_service import OPS, people
 
-MESSAGE = "^The server is older than version 0.7.0"
+MESSAGE = "^The server is older than version 0.8.0"
 
 
 def approved_id() -> str:

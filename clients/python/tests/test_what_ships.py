@@ -63,14 +63,20 @@ class SentSources(Job):
         self.assertEqual(second.path, first.path)
         self.assertEqual(create.body["source"]["comparisons"], [])
 
-    def test_previous_server_gets_no_new_fields(self) -> None:
+    def test_refused_baseline_leaves_out_only_the_comparisons(self) -> None:
+        _, create = self.sent(Reply(404), rollback=True, paths=["version"])
+        self.assertTrue(create.body["rollback"])
+        fields = set(create.body["source"])
+        self.assertEqual(fields, {"repository", "ref", "commits", "paths"})
+
+    def test_refused_rollback_is_not_sent_as_a_deployment(self) -> None:
         problem = {"code": "invalid-request", "errors": {"rollback": ["No."]}}
-        replies = Reply(404), Reply(400, problem)
-        _, first, last = self.sent(*replies, rollback=True, paths=["version"])
-        self.assertTrue(first.body["rollback"])
-        self.assertNotIn("rollback", last.body)
-        fields = set(last.body["source"])
-        self.assertEqual(fields, {"repository", "ref", "commits"})
+        with FakeService(lambda _: Reply(400, problem)) as service:
+            gate = Gate(ApprovalsClient(service.url, "key"))
+            with self.refused("invalid-request"):
+                gate.ask("Deploy", concurrency="shop", rollback=True)
+        _, create = service.requests
+        self.assertTrue(create.body["rollback"])
 
     def test_lists_are_shortened_but_counts_are_not(self) -> None:
         for _ in range(5):

@@ -7,7 +7,7 @@ import { namesGroup } from "./groups.js";
 import type { Secrets } from "./secrets.js";
 import { logChanges, readBaseline, readSource, withSource } from "./source.js";
 import { isSet } from "./starter-variables.js";
-import { areFactsOff, type Create, type RunStarters } from "./starters.js";
+import { areFactsOff, type Create, holderOfKey, type RunStarters } from "./starters.js";
 import { environment } from "./step.js";
 
 export interface FactTerms extends SourceOptions {
@@ -45,8 +45,7 @@ export class RunFacts {
       this.checkout ??= new Checkout(await findWorkTree(), this.terms);
       this.source ??= await readSource(this.checkout, this.terms.secrets(), () => readBaseline(this.exchange, this.request, sending));
     }
-    const withRollback: Create = (body, next) => createWithRollback(body, next, create);
-    const withCommits: Create = (body, next) => this.createWithSource(body, next, withRollback);
+    const withCommits: Create = (body, next) => this.createWithSource(body, next, create);
     return this.terms.starters.create(this.request, key, (body, next) => createWithLink(body, next, withCommits), readAuthor);
   }
 
@@ -113,9 +112,10 @@ async function createWithLink(request: CreateApproval, key: string, create: Crea
         own = link = undefined;
         continue;
       }
-      const earlierLink = refusal.approval?.link ?? undefined;
-      if (refusal.code !== "idempotency-key-reused" || earlierLink === link) throw refusal;
-      if (refusal.approval?.effectiveStatus === "expired") {
+      const earlier = holderOfKey(refusal);
+      const earlierLink = earlier?.link ?? undefined;
+      if (earlier === null || earlierLink === link) throw refusal;
+      if (earlier.effectiveStatus === "expired") {
         // The new request must link to this run.
         key += "+";
         link = own;
@@ -124,17 +124,6 @@ async function createWithLink(request: CreateApproval, key: string, create: Crea
       if (link !== own) throw refusal;
       link = earlierLink;
     }
-  }
-}
-
-/** Version 0.7.0 refuses the field, and stops no old build. */
-async function createWithRollback(request: CreateApproval, key: string, create: Create): Promise<Approval> {
-  try {
-    return await create(request, key);
-  } catch (refusal) {
-    const { rollback, ...rest } = request;
-    if (!rollback || !(refusal instanceof ApprovalsError) || !names(refusal, "rollback")) throw refusal;
-    return create(rest, key);
   }
 }
 

@@ -25,8 +25,7 @@ export async function readSource(
   const commit = source.commits[0]!.id;
   const paths = checkout.pathsIn(commit);
   const baseline = await askForBaseline();
-  if (!baseline) return source;
-  const comparisons = new Comparer(checkout.git, commit, paths, secrets).compare(baseline);
+  const comparisons = baseline && new Comparer(checkout.git, commit, paths, secrets).compare(baseline);
   return { ...source, ...(paths.length > 0 && { paths }), ...(comparisons && { comparisons }) };
 }
 

@@ -64,10 +64,8 @@ export class RunStarters {
   }
 }
 
-function holderOfKey({ code, approval }: ApprovalsError): Partial<Approval> | null {
-  if (code !== "idempotency-key-reused") return null;
-  // Version 0.7.0 sends no starters if the facts are off. The refusal of a key that lasts until its collection does not show the request.
-  return approval ?? (areFactsOff() ? {} : null);
+export function holderOfKey({ code, approval }: ApprovalsError): Approval | null {
+  return code === "idempotency-key-reused" ? approval : null;
 }
 
 /**
@@ -78,7 +76,7 @@ function holderOfKey({ code, approval }: ApprovalsError): Partial<Approval> | nu
 async function resume(
   request: CreateApproval,
   refused: CreateApproval,
-  earlier: Partial<Approval>,
+  earlier: Approval,
   create: (request: CreateApproval) => Promise<Approval>,
 ): Promise<{ approval: Approval; body: CreateApproval } | undefined> {
   const tried = [refused];

@@ -66,7 +66,7 @@ test("No response, an empty response and an unknown status are refusals", async 
 
 test("A used approval starts nothing during a freeze", async (t) => {
   t.mock.method(Backoff.prototype, "next", () => 0);
-  const json = { id: "4711", title: "Deploy", status: "approved", effectiveStatus: "approved", attempts: 0 };
+  const json = { id: "4711", title: "Deploy", status: "approved", effectiveStatus: "approved", attempts: 0, deployment: null };
   const held = { json: { ...json, startHold: { kind: "freeze", reason: "Incident" } } };
   const responses = [held, held, { status: 408, json: { code: "frozen", detail: "Incident" } }];
   const own = new Gate({ url: await serve(t, () => responses.shift() ?? { json, headers: { "Approval-Status": "approved" } }) });

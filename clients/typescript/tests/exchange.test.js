@@ -6,7 +6,7 @@ import { Backoff } from "../dist/timing.js";
 import { serve } from "./service.js";
 
 const decision = { outcome: "approved", cause: "votes", reason: null };
-const approved = { id: "4711", status: "approved", title: "Deploy", attempts: 0, decision };
+const approved = { id: "4711", status: "approved", title: "Deploy", attempts: 0, deployment: null, decision };
 
 const expired = (status) => ({ status, json: { status, code: "expired", detail: "The approval has expired." } });
 

@@ -118,7 +118,7 @@ test("Concurrent actions are listed until each ends", async () => {
   assert.equal(process.env.APPROVALS_PARENT_IDS, undefined);
 });
 
-const approval = { id: "4711", title: "Deploy", status: "approved", effectiveStatus: "approved", attempts: 2 };
+const approval = { id: "4711", title: "Deploy", status: "approved", effectiveStatus: "approved", attempts: 2, deployment: null };
 const used = { ...approval, collectedAt: "2027-01-04T18:00:00Z" };
 const revoked = { status: 410, json: { code: "revoked", detail: "It is revoked." } };
 

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { gate } from "approvals-client";
 
 const request = { title: "Deploy", approvers: ["group:ops"] };
-const tooOld = { code: "server-too-old", message: /^The server is older than version 0\.7\.0/ };
+const tooOld = { code: "server-too-old", message: /^The server is older than version 0\.8\.0/ };
 const isFinal = { ...tooOld, canRetry: false, approval: null };
 
 async function post(path, token, body) {

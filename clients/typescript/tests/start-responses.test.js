@@ -6,7 +6,7 @@ import { ApprovalsClient } from "approvals-client";
 import { watchOutput } from "./freezes.js";
 import { serve } from "./service.js";
 
-const approval = { id: "4711", title: "Deploy", status: "approved", effectiveStatus: "approved", attempts: 1 };
+const approval = { id: "4711", title: "Deploy", status: "approved", effectiveStatus: "approved", attempts: 1, deployment: null };
 const go = { json: approval, headers: { "Approval-Status": "approved" } };
 const frozen = { status: 408, headers: { "Retry-After": "1" }, json: { code: "frozen", detail: "Incident 77" } };
 

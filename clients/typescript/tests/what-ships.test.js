@@ -61,12 +61,22 @@ test("The baseline names the group, and is retried", async (t) => {
   assert.deepEqual([create.source.comparisons, create.rollback], [[], undefined]);
 });
 
-test("The previous server gets no new fields", async (t) => {
+test("A refused baseline leaves out only the comparisons", async (t) => {
   enterCheckout(t);
-  const replies = [{ status: 404 }, { status: 400, json: { code: "invalid-request", errors: { rollback: ["No."] } } }];
-  const [, first, last] = await sent(t, replies, { rollback: true, paths: ["version"] });
-  assert.deepEqual([first.rollback, last.rollback], [true, undefined]);
-  assert.deepEqual(Object.keys(last.source).sort(), ["commits", "ref", "repository"]);
+  const [, create] = await sent(t, [{ status: 404 }], { rollback: true, paths: ["version"] });
+  assert.equal(create.rollback, true);
+  assert.deepEqual(Object.keys(create.source).sort(), ["commits", "paths", "ref", "repository"]);
+});
+
+test("A refused rollback is not sent as a deployment", async (t) => {
+  enterCheckout(t);
+  const rollbacks = [];
+  const url = await serve(t, ({ body }) => {
+    if (body) rollbacks.push(JSON.parse(body).rollback);
+    return { status: 400, json: { code: "invalid-request", errors: { rollback: ["No."] } } };
+  });
+  await assert.rejects(new Gate({ url }).ask("Deploy", { concurrency: "shop", rollback: true }), { code: "invalid-request" });
+  assert.deepEqual(rollbacks, [true]);
 });
 
 test("Lists are shortened, but counts are not", async (t) => {

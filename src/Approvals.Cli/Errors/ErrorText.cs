@@ -20,7 +20,7 @@ internal static class ErrorText
         { Status: null } => Unreachable(failure, context),
         { Status: HttpStatusCode.Unauthorized } => TokenError.Describe(OnOneLine(failure.Message), context),
         { Status: HttpStatusCode.NotFound, Problem: null } =>
-            $"{context.Server} is not an Approvals server, or is older than version 0.7.0. {UrlRemedy(context)}",
+            $"{context.Server} is not an Approvals server, or is older than version 0.8.0. {UrlRemedy(context)}",
         { Problem: { Errors.Count: > 0 } problem } => OfFields(problem, context),
         _ => $"{OnOneLine(failure.Message)} {RemedyOf(failure, context)}".TrimEnd(),
     };

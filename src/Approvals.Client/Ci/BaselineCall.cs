@@ -6,7 +6,7 @@ namespace Approvals.Client.Ci;
 /// <summary>Asks the server which commits a new request must be compared with.</summary>
 internal static class BaselineCall
 {
-    /// <returns>Null if the server refuses. It then takes no comparisons, or it also refuses the request and says why.</returns>
+    /// <returns>Null after a refusal. If it matters, the create call reports it.</returns>
     /// <exception cref="ApprovalsException">The server is unavailable.</exception>
     public static async Task<IReadOnlyList<string>?> SendAsync(Repeater server, CreateApproval request, CancellationToken cancellationToken)
     {

@@ -126,10 +126,9 @@ internal sealed class RunFacts(Func<string, string?> environment)
         if (Checkout.ReadScope() is not { } source || CountEdits() is not { } edits)
             return null;
         var baseline = await BaselineCall.SendAsync(server, request, cancellationToken).ConfigureAwait(false);
-        if (baseline is null)
-            return SourceSize.Fit(source with { Paths = null }, request);
         source.UncommittedCount = edits > 0 ? edits : null;
-        source.Comparisons = Checkout.Compare(source, baseline, cancellationToken);
+        if (baseline is not null)
+            source.Comparisons = Checkout.Compare(source, baseline, cancellationToken);
         return SourceSize.Fit(source, request);
     }
 
@@ -152,7 +151,7 @@ internal sealed class RunFacts(Func<string, string?> environment)
         Task<Approval> SendAsync(CreateApproval body) => SendWithLinkAsync(body, source, sent => sender.Create(sent, key));
     }
 
-    /// <summary>A link, source or rollback that the server refuses never fails a request. The request is sent again without it.</summary>
+    /// <summary>A link or source that the server refuses never fails a request. The request is sent again without it.</summary>
     private async Task<T> SendWithLinkAsync<T>(CreateApproval body, Source? source, Func<CreateApproval, Task<T>> send)
     {
         var link = body.Link is null ? Link : null;
@@ -162,10 +161,10 @@ internal sealed class RunFacts(Func<string, string?> environment)
         {
             return await send(complete).ConfigureAwait(false);
         }
-        catch (ApprovalsException reused) when (link is not null && MayHaveOtherLink(reused))
+        catch (ApprovalsException reused) when (link is not null && HasOtherLink(reused))
         {
             // The server compares the link, although it only says which run asked first.
-            return await send(complete with { Link = EarlierOf(reused)?.Link }).ConfigureAwait(false);
+            return await send(complete with { Link = EarlierOf(reused)!.Link }).ConfigureAwait(false);
         }
         catch (ApprovalsException refusal)
             when (source is not null && (refusal.Status == HttpStatusCode.RequestEntityTooLarge || IsAbout("source", refusal)))
@@ -175,11 +174,6 @@ internal sealed class RunFacts(Func<string, string?> environment)
                 acceptsSource = false;
             source = source with { Comparisons = null, Paths = null };
         }
-        catch (ApprovalsException refusal) when (body.Rollback is not null && IsAbout("rollback", refusal))
-        {
-            // A server can be upgraded while this process runs, so the next request tries again.
-            body = body with { Rollback = null };
-        }
         catch (ApprovalsException refusal) when (link is not null && IsAbout("link", refusal))
         {
             acceptsLink = false;
@@ -187,8 +181,7 @@ internal sealed class RunFacts(Func<string, string?> environment)
 
         return await SendWithLinkAsync(body, source, send).ConfigureAwait(false);
 
-        bool MayHaveOtherLink(ApprovalsException refusal) => refusal.Code == ErrorCodes.IdempotencyKeyReused
-            && refusal.Problem?.Approval is not { EffectiveStatus: EffectiveStatus.Expired }
-            && refusal.Problem?.Approval?.Link != link;
+        bool HasOtherLink(ApprovalsException refusal) =>
+            EarlierOf(refusal) is { EffectiveStatus: not EffectiveStatus.Expired } earlier && earlier.Link != link;
     }
 }

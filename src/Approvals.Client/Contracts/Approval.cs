@@ -148,7 +148,18 @@ public sealed record Approval
     public string? Concurrency { get; set; }
 
     /// <summary>What the request deploys, and where; null if the request is no deployment.</summary>
-    public Deployment? Deployment { get; set; }
+    public Deployment? Deployment
+    {
+        get;
+        set
+        {
+            field = value;
+            HasDeploymentMember = true;
+        }
+    }
+
+    /// <summary>Whether the JSON had the member <c>deployment</c>, even if its value was null.</summary>
+    internal bool HasDeploymentMember { get; private set; }
 
     /// <summary>Whether the request is in a concurrency group.</summary>
     internal bool HasGroup => Deployment is not null || Concurrency is not null;

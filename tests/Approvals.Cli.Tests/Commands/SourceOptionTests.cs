@@ -26,7 +26,7 @@ public sealed class SourceOptionTests
     }
 
     [Fact]
-    public async Task Rollback_is_left_out_if_the_server_does_not_know_it()
+    public async Task Refused_rollback_is_not_sent_as_a_deployment()
     {
         const string Refusal = """{"status":400,"code":"invalid-request","errors":{"rollback":["Unknown field."]}}""";
         var service = new FakeService()
@@ -35,7 +35,7 @@ public sealed class SourceOptionTests
 
         var run = await Run.Async(service, "request", "--title", "Deploy", "--concurrency", "shop", "--rollback");
 
-        run.Exit.ShouldBe(0, run.Error);
-        service.Calls.Select(call => call.Body.Contains("\"rollback\":true", StringComparison.Ordinal)).ShouldBe([true, false]);
+        run.Exit.ShouldBe(ExitCodes.Error, run.Error);
+        service.Calls.ShouldHaveSingleItem().Body.ShouldContain("\"rollback\":true");
     }
 }

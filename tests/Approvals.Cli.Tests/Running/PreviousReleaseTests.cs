@@ -28,10 +28,7 @@ public sealed class PreviousReleaseTests
             await RunCommandOnceAsync(scripts, cli);
             await RunWorkflowAsync(scripts, cli);
             if (isServerPrevious)
-            {
                 await RollBackAsync(scripts);
-                await RefuseServiceAsync(scripts);
-            }
         }
         finally
         {
@@ -121,16 +118,9 @@ public sealed class PreviousReleaseTests
         var (run, id) = await scripts.ApproveAfterAsync($"{GitHistory.Start}commit a billing; {Command}", "true");
 
         run.Exit.ShouldBe(0, run.Error);
-        ((string?)(await scripts.Ann.GetAsync(id))["source"]!["commits"]![0]!["subject"]).ShouldBe("a");
-    }
-
-    private static async Task RefuseServiceAsync(RunScripts scripts)
-    {
-        var run = await scripts.RunAsync($"cd shop; {RunScripts.Ask} --service shop -- echo deployed");
-
-        (run.Exit, run.Output).ShouldBe((ExitCodes.Error, ""), run.Error);
-        run.Error.ShouldContain("--service");
-        run.Error.ShouldContain("Unknown field");
+        var approval = await scripts.Ann.GetAsync(id);
+        ((string?)approval["source"]!["commits"]![0]!["subject"]).ShouldBe("a");
+        ((bool)approval["rollback"]!, approval["source"]!["paths"]!.ToJsonString()).ShouldBe((true, """["billing"]"""));
     }
 
     private static async Task RunWorkflowAsync(RunScripts scripts, string cli)

@@ -6,7 +6,7 @@ using Approvals.Testing;
 
 namespace Approvals.Cli.Tests.Running;
 
-/// <summary>A workflow run that the previous release's CLI begins and this CLI resumes. It has its own folder and workflow ID.</summary>
+/// <summary>A workflow run that a released CLI begins and this CLI resumes. It has its own folder and workflow ID.</summary>
 internal sealed partial class ReleasedWorkflowRun(RealService service) : IDisposable
 {
     private const string Line = "workflow run w.yaml --journal run.jsonl";
@@ -49,9 +49,8 @@ internal sealed partial class ReleasedWorkflowRun(RealService service) : IDispos
     /// so that the server knows little more than it would after a crash at that record.
     /// </summary>
     /// <returns>The records that remain in the journal.</returns>
-    public async Task<string[]> WriteJournalAsync(int records)
+    public async Task<string[]> WriteJournalAsync(string cli, int records)
     {
-        var cli = Path.Combine(Path.GetDirectoryName(ReleasedServer.Previous)!, "cli", "approvals");
         scripts.Folder.Write("w.yaml", Workflow);
         scripts.Folder.Write("job.sh", JobScript);
         await ShellAsync("mkfifo build.pipe stage.pipe migrate.pipe deploy.pipe; touch deploy.broken");

@@ -5,14 +5,14 @@ using Approvals.Testing;
 
 namespace Approvals.Cli.Tests.Running;
 
-/// <summary>The CLI and the library refuse a 0.6.0 server, even if that server approves.</summary>
+/// <summary>The CLI and the library refuse a 0.7.0 server, even if that server approves.</summary>
 [Trait("Tier", "Release")]
 public sealed class UnsupportedServerTests : IAsyncLifetime
 {
-    private const string TooOld = "The server is older than version 0.7.0, which this client requires. "
+    private const string TooOld = "The server is older than version 0.8.0, which this client requires. "
         + "Upgrade the server, or use a client of the server's version.";
 
-    private readonly RealService service = new() { Assembly = ReleasedServer.Of("0.6.0") };
+    private readonly RealService service = new() { Assembly = ReleasedServer.Predecessor };
 
     public Task InitializeAsync() => service.InitializeAsync();
 
@@ -48,6 +48,19 @@ public sealed class UnsupportedServerTests : IAsyncLifetime
         }
 
         File.Exists(scripts.Folder.PathOf("deployed")).ShouldBeFalse();
+    }
+
+    [Theory]
+    [InlineData("--service shop")]
+    [InlineData("--concurrency shop --rollback")]
+    public async Task Option_that_the_server_does_not_know_is_refused_and_runs_nothing(string options)
+    {
+        using var scripts = new RunScripts(service);
+
+        var run = await scripts.RunAsync($"{RunScripts.Ask} {options} -- echo deployed");
+
+        (run.Exit, run.Output).ShouldBe((ExitCodes.Error, ""), run.Error);
+        run.Error.ShouldContain("Unknown field");
     }
 
     [Fact]

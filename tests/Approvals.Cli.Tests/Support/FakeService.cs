@@ -53,7 +53,7 @@ internal sealed class FakeService : HttpMessageHandler
 
     /// <summary>An approval as the service answers it.</summary>
     public static string Approval(string status = "pending", string cause = "votes", string title = "Deploy 4711", string inputs = "[]") => $$"""
-        {"id":"{{Id}}","version":1,"revision":1,"status":"{{status}}","effectiveStatus":"{{status}}","attempts":0,
+        {"id":"{{Id}}","version":1,"revision":1,"status":"{{status}}","effectiveStatus":"{{status}}","attempts":0,"deployment":null,
         "title":"{{title}}","description":null,"context":{"build":4711},"contextHash":"sha256:00",
         "requester":"service:ci","approvers":["group:ops"],"progress":{"approved":0,"required":1,"waitingOn":["group:ops"]},"votes":[],"inputs":{{inputs}},"deadline":"2026-01-31T10:00:00.000Z",
         "decision":{{(status == "pending" ? "null" : $$"""{"outcome":"{{status}}","cause":"{{cause}}","by":["user:ann"],"reason":"Tests are red.","inputs":null,"at":"2026-01-31T09:00:00.000Z"}""")}},

@@ -91,7 +91,6 @@ public sealed class RunFactsTests(ServiceProcess service) : PolicyTests(service)
     {
         Commit("Fix the checkout");
         using var stop = new CancellationTokenSource();
-        // Without a pipeline, the request has the body that 0.7.0 sends.
         var first = InJob(firstPipeline, firstUser).RunAsync(Deployment, ActAsync, "build-7", stop.Token);
         var request = await NextAsync();
         await stop.CancelAsync();

@@ -23,7 +23,7 @@ internal static class Some
           "requester": "user:ci@example.com", "approvers": ["group:security"],
           "stages": [{"name": null, "rules": [{"from": ["group:security"], "min": 2}]}], "stage": 0,
           "progress": {"approved": 0, "required": 2, "waitingOn": ["group:security"]},
-          "votes": [], "delegations": [], "comments": [], "inputs": [], "priority": "normal", "attempts": 0,
+          "votes": [], "delegations": [], "comments": [], "inputs": [], "priority": "normal", "attempts": 0, "deployment": null,
           "deadline": "2026-01-31T09:30:00.000Z", "timeoutAction": "reject", "escalationLevel": 0, "decision": null,
           "createdAt": "2026-01-31T09:00:00.000Z", "updatedAt": "2026-01-31T09:00:00.000Z", "aFieldOfTheFuture": 1
         }

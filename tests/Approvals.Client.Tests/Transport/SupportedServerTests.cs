@@ -3,7 +3,7 @@ using Approvals.Client.Tests.Support;
 
 namespace Approvals.Client.Tests.Transport;
 
-/// <summary>An approval without <c>attempts</c> comes from a server before 0.7.0.</summary>
+/// <summary>An approval without the member <c>deployment</c> comes from a server before 0.8.0.</summary>
 public sealed class SupportedServerTests : IAsyncLifetime
 {
     private static readonly Guid Id = Guid.NewGuid();
@@ -31,7 +31,7 @@ public sealed class SupportedServerTests : IAsyncLifetime
     private static JsonObject OldApproval()
     {
         var approval = Some.Decided(Some.Pending(), "approved", "good");
-        approval.Remove("attempts");
+        approval.Remove("deployment");
         return approval;
     }
 

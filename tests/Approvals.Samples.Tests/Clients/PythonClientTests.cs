@@ -25,7 +25,7 @@ public sealed class PythonClientTests(LiveService service)
     [Fact]
     [Trait("Tier", "Release")]
     public Task Client_refuses_an_older_server() =>
-        LiveService.WithReleasedAsync(ReleasedServer.Of("0.6.0"), server => RunTestsAsync(server, "tests.old_server"));
+        LiveService.WithReleasedAsync(ReleasedServer.Predecessor, server => RunTestsAsync(server, "tests.old_server"));
 
     [Fact]
     [Trait("Tier", "Release")]

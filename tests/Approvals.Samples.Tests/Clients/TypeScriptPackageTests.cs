@@ -53,7 +53,7 @@ public sealed class TypeScriptPackageTests(LiveService service)
     public async Task Client_refuses_an_older_server()
     {
         await TypeScriptPackage.BuiltAsync();
-        await LiveService.WithReleasedAsync(ReleasedServer.Of("0.6.0"), server => RunTestsAsync(server, ["tests/old-server.js"]));
+        await LiveService.WithReleasedAsync(ReleasedServer.Predecessor, server => RunTestsAsync(server, ["tests/old-server.js"]));
     }
 
     private async Task RunTestsAsync(IEnumerable<string> files)

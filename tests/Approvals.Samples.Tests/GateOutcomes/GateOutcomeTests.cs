@@ -50,8 +50,9 @@ public sealed class GateOutcomeTests(ConformanceServer server)
             // A program inside a package imports that package by its name.
             File.Copy(Path.Combine(source, "package.json"), Path.Combine(package, "package.json"));
             File.Copy(GateProgram.TypeScriptFile, Path.Combine(package, "outcome.js"));
+            Directory.CreateSymbolicLink(Path.Combine(package, "node_modules"), Path.Combine(TypeScriptPackage.Folder, "node_modules"));
             await TypeScriptPackage.RunAsync(
-                "node", "node_modules/typescript/bin/tsc", "--ignoreConfig", "--noCheck", "--module", "nodenext", "--target", "es2022",
+                "node", "node_modules/typescript/bin/tsc", "--ignoreConfig", "--noCheck", "--module", "nodenext", "--target", "es2025",
                 "--outDir", Path.Combine(package, "dist"), Path.Combine(source, "src/index.ts"));
             using var released = new GateProgram("node", [Path.Combine(package, "outcome.js")]);
             await ResumeAllAsync(released, GateProgram.TypeScript);
@@ -72,7 +73,6 @@ public sealed class GateOutcomeTests(ConformanceServer server)
             ResumeAsync(released, current, ("APPROVAL_KEY", "release"), ("APPROVAL_FACTS", "false")));
     }
 
-    /// <summary>The previous release sends no link, and no starters if the facts are off.</summary>
     private async Task ResumeAsync(GateProgram released, GateProgram current, params (string Name, string Value)[] settings)
     {
         (string Name, string Value)[] environment =

@@ -16,7 +16,7 @@ from ._errors import ApprovalsException, ErrorCodes
 from ._groups import names_group
 from ._source import log_changes, read_source, with_source
 from ._starter_variables import is_set
-from ._starters import Body, Create, RunStarters, are_facts_off
+from ._starters import Body, Create, RunStarters, are_facts_off, holder_of_key
 
 _PLATFORMS = ("CI", "GITHUB_ACTIONS", "GITLAB_CI", "TF_BUILD", "JENKINS_URL")
 
@@ -43,7 +43,6 @@ class RunFacts:
         if self._checkout is not None and self._source is None:
             checkout = self._checkout
             self._source = read_source(self._exchange, self._request, checkout)
-        create = functools.partial(_create_with_rollback, create)
         create = functools.partial(self._create_with_source, create)
         create = functools.partial(_create_with_link, create)
         return self._starters.create(self._request, key, create, read_author)
@@ -134,9 +133,8 @@ def _create_with_link(create: Create, request: Body, key: str) -> Approval:
             if link is not None and _names(refusal, "link"):
                 own = link = None
                 continue
-            earlier = refusal.approval or Approval()
-            is_reused = refusal.code == ErrorCodes.IDEMPOTENCY_KEY_REUSED
-            if not is_reused or earlier.link == link:
+            earlier = holder_of_key(refusal)
+            if earlier is None or earlier.link == link:
                 raise
             if earlier.effective_status == "expired":
                 # The new request must link to this run.
@@ -145,16 +143,6 @@ def _create_with_link(create: Create, request: Body, key: str) -> Approval:
                 link = earlier.link
             else:
                 raise
-
-
-def _create_with_rollback(create: Create, request: Body, key: str) -> Approval:
-    """Version 0.7.0 refuses the field, and stops no old build."""
-    try:
-        return create(request, key)
-    except ApprovalsException as refusal:
-        if "rollback" not in request or not _names(refusal, "rollback"):
-            raise
-    return create({n: v for n, v in request.items() if n != "rollback"}, key)
 
 
 def _names(refusal: ApprovalsException, field: str) -> bool:

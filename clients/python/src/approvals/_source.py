@@ -25,11 +25,11 @@ def read_source(
         return None
     commit = source["commits"][0]["id"]
     paths = checkout.paths_in(commit)
+    if paths:
+        source["paths"] = paths
     baseline = _read_baseline(exchange, request)
     if baseline is None:
         return source
-    if paths:
-        source["paths"] = paths
     comparer = Comparer(checkout.git, commit, paths, secrets)
     comparisons = comparer.compare(baseline)
     if comparisons is not None:

@@ -45,9 +45,7 @@ class RunStarters:
             try:
                 approval = create(body, key)
             except ApprovalsException as refusal:
-                earlier = _holder_of_key(refusal)
-                if earlier is None and _may_lack_starters(refusal):
-                    earlier = Approval()
+                earlier = holder_of_key(refusal)
                 if earlier is None:
                     self._learn(request, refusal)
                     if self._add(request, initiator, names) == body:
@@ -88,16 +86,9 @@ class RunStarters:
             self._accepts_others = False
 
 
-def _holder_of_key(refusal: ApprovalsException) -> Optional[Approval]:
+def holder_of_key(refusal: ApprovalsException) -> Optional[Approval]:
     is_reused = refusal.code == ErrorCodes.IDEMPOTENCY_KEY_REUSED
     return refusal.approval if is_reused else None
-
-
-def _may_lack_starters(refusal: ApprovalsException) -> bool:
-    """Version 0.7.0 sends no starters if the facts are off. The refusal of a
-    key that lasts until its collection does not show the earlier request."""
-    is_reused = refusal.code == ErrorCodes.IDEMPOTENCY_KEY_REUSED
-    return is_reused and are_facts_off()
 
 
 def _resume(

@@ -5,7 +5,7 @@ from typing import Any
 from ._errors import ApprovalsException, ErrorCodes
 
 _MESSAGE = (
-    "The server is older than version 0.7.0, which this client requires. "
+    "The server is older than version 0.8.0, which this client requires. "
     "Upgrade the server, or use a client of the server's version."
 )
 
@@ -17,7 +17,7 @@ class _ServerTooOld(ApprovalsException):
 
 
 def require_supported_server(response: Any) -> None:
-    """Each approval of a supported server has the member `attempts`."""
+    """Each approval of a supported server has the member `deployment`."""
     if not isinstance(response, dict):
         return
     is_approval = {"id", "title", "status"} <= response.keys()
@@ -25,6 +25,6 @@ def require_supported_server(response: Any) -> None:
         items = response.get("items") or response.get("results") or []
         for part in (response.get("approval"), *items):
             require_supported_server(part)
-    elif "attempts" not in response:
+    elif "deployment" not in response:
         problem = {"code": ErrorCodes.SERVER_TOO_OLD}
         raise _ServerTooOld(_MESSAGE, problem=problem)
