@@ -46,8 +46,8 @@ internal static class EntryColumns
         .With("state", Text, (pending, _) => pending.State!.State);
 
     /// <summary>Shows that this version wrote the state. Otherwise, a trigger adds it to <see cref="OutdatedRequests"/>.</summary>
-    public static IRowColumns<PendingEntry> WrittenVersion(this IRowColumns<PendingEntry> entries) => entries
-        .With("written_version", Integer, (pending, _) => pending.Entry.After.Version);
+    public static IRowColumns<PendingEntry> DerivedVersion(this IRowColumns<PendingEntry> entries) => entries
+        .With("derived_version", Integer, (pending, _) => pending.Entry.After.Version);
 
     /// <summary>The columns of a state row that are empty after a create.</summary>
     public static IRowColumns<PendingEntry> Remarks(this IRowColumns<PendingEntry> entries) => entries

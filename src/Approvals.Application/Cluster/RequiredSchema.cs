@@ -18,14 +18,17 @@ public static class RequiredSchema
 
     /// <summary>For new versions of policies. Each field declares whether the previous release can ignore it.</summary>
     /// <returns>Null if the previous release can enforce all of them.</returns>
-    public static SchemaRequirement? Of(IEnumerable<NamedPolicy> policies, AdminCall call)
+    public static SchemaRequirement? Of(IEnumerable<NamedPolicy> policies, AdminCall call) => Of(policies, call, PolicyFieldCatalog.Fields);
+
+    /// <summary>The same for the given declarations, because a release can have no guarded field.</summary>
+    public static SchemaRequirement? Of(IEnumerable<NamedPolicy> policies, AdminCall call, IReadOnlyList<PolicyField> fields)
     {
-        if (!policies.Any(policy => !policy.IsDeleted && ExcludesPreviousRelease(policy.Document)))
+        if (!policies.Any(policy => !policy.IsDeleted && ExcludesPreviousRelease(policy.Document, fields)))
             return null;
         // A trial only leads to a proposal, which may be rejected.
         return call.IsTrial ? SchemaRequirement.NoOlderNodeRunning : SchemaRequirement.NoOlderNodeAgain;
     }
 
-    private static bool ExcludesPreviousRelease(PolicyDocument policy) =>
-        PolicyFieldCatalog.Fields.Any(field => field.ExcludesPreviousRelease?.Invoke(policy) == true);
+    private static bool ExcludesPreviousRelease(PolicyDocument policy, IReadOnlyList<PolicyField> fields) =>
+        fields.Any(field => field.ExcludesPreviousRelease?.Invoke(policy) == true);
 }

@@ -1,4 +1,3 @@
-using Approvals.Application.Cluster;
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.Reading;
 using Approvals.Domain;
@@ -8,10 +7,8 @@ using Approvals.Domain.Requests;
 namespace Approvals.Application.Creation;
 
 /// <summary>Tells a requester with which commits to compare its own before it creates a request.</summary>
-public sealed class BaselineService(ICurrentPolicies policies, AdmissionService admissions, IStartGroups groups, IOlderVersions older)
+public sealed class BaselineService(ICurrentPolicies policies, AdmissionService admissions, IStartGroups groups)
 {
-    private static readonly Refusal NotYet = new(RefusalCode.NotFound, "Commits cannot be compared until every node has been upgraded.");
-
     /// <param name="draft">The fields of the planned request that select its group.</param>
     /// <returns>No commits if there is a refusal.</returns>
     /// <exception cref="Journal.JournalUnavailableException">The database is unavailable.</exception>
@@ -21,9 +18,6 @@ public sealed class BaselineService(ICurrentPolicies policies, AdmissionService 
         var (key, refusal) = await admissions.FindGroupAsync(draft, caller, await policies.CurrentAsync(), cancellationToken);
         if (refusal is not null)
             return ([], refusal);
-        // A node of the previous release would refuse a request that has comparisons.
-        if (await older.IsOneRunningAsync(cancellationToken))
-            return ([], NotYet);
         if (key is null)
             return ([], null);
         var runs = await groups.FindRunsAsync(key, before: null, cancellationToken);

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using Approvals.Application.Cluster;
 using Approvals.Application.NamedPolicies;
 using Approvals.Domain;
 using Approvals.Domain.Holds;
@@ -28,8 +27,4 @@ internal static class FreezeCreation
         foreach (var name in (terms.Environments ?? []).Where(name => known.All.All(policy => policy.Document.Environment != name)))
             errors.Add("environments", $"No policy has the environment '{name}'.");
     }
-
-    /// <summary>Version 0.7.0 ignores environments and services. It would hold other requests too, and plan such freezes.</summary>
-    public static Task GuardAsync(FreezeTerms terms, IOlderVersions older, CancellationToken cancellationToken) =>
-        terms.NamesEnvironmentsOrServices ? older.RequireAsync(SchemaRequirement.NoOlderNodeAgain, cancellationToken) : Task.CompletedTask;
 }

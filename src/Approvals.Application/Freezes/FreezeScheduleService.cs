@@ -1,5 +1,4 @@
 using Approvals.Application.AdminLog;
-using Approvals.Application.Cluster;
 using Approvals.Application.Holds;
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.Protection;
@@ -15,7 +14,7 @@ namespace Approvals.Application.Freezes;
 /// <summary>Creates, lists and removes freeze schedules. A removal is protected like a lift.</summary>
 public sealed class FreezeScheduleService(
     IFreezeScheduleStore store, FreezeService freezes, FreezeCache cache, ICurrentPolicies policies, IProtectedCalls protectedCalls,
-    DatabaseClock clock, IOlderVersions older)
+    DatabaseClock clock)
 {
     private static readonly Refusal NotAnOperator = new(RefusalCode.Forbidden, "Only operators can create or remove a freeze schedule.");
 
@@ -43,7 +42,6 @@ public sealed class FreezeScheduleService(
             return Refuse(refusal!);
 
         var call = AdminCall.Of(caller);
-        await FreezeCreation.GuardAsync(schedule, older, cancellationToken);
         var (stored, isNew) = await store.AddAsync(schedule, call, cancellationToken);
         if (!isNew && !schedule.IsSameAs(stored))
             return Refuse(Refusal.KeyReused);

@@ -1,5 +1,4 @@
 using Approvals.Application.AdminLog;
-using Approvals.Application.Cluster;
 using Approvals.Application.Holds;
 using Approvals.Application.NamedPolicies;
 using Approvals.Application.Protection;
@@ -19,7 +18,7 @@ namespace Approvals.Application.Freezes;
 /// <summary>Starts, lists and lifts freezes. Only a lift is a protected call, because nothing may delay a freeze.</summary>
 public sealed class FreezeService(
     IFreezeStore store, FreezeCache cache, IReadyRequests ready, ICurrentPolicies policies, IProtectedCalls protectedCalls,
-    DatabaseClock clock, IApprovalReader reader, RequestNoticeReader noticeReader, IOlderVersions older)
+    DatabaseClock clock, IApprovalReader reader, RequestNoticeReader noticeReader)
 {
     private const int MaxPreviewItems = 100;
 
@@ -49,7 +48,6 @@ public sealed class FreezeService(
         if (freeze is null || errors.Any)
             return Refuse(Refusal.Invalid(errors.ToErrors()));
 
-        await FreezeCreation.GuardAsync(freeze, older, cancellationToken);
         var (stored, isNew) = await store.StartAsync(freeze, call, cancellationToken);
         if (!isNew && !IsRetry(freeze, stored))
             return Refuse(Refusal.KeyReused);

@@ -14,13 +14,13 @@ namespace Approvals.Storage.Journal;
 internal sealed class SqliteBatchWriter(SqliteDatabase database, TimeProvider time) : IBatchWriter
 {
     private static readonly (EntryTable Table, string Sql) Created = Insert(
-        EntryTable.Of<PendingEntry>("approval_requests", pending => [pending], entries => entries.Request().State().WrittenVersion()
+        EntryTable.Of<PendingEntry>("approval_requests", pending => [pending], entries => entries.Request().State().DerivedVersion()
             .With("idempotency_key", Text, (pending, _) => pending.Entry.CreateKey?.Text)
             .With("idempotency_body_hash", Text, (pending, _) => pending.Entry.CreateKey?.BodyHash)),
         "ON CONFLICT DO NOTHING");
 
     private static readonly (EntryTable Table, string Sql) Changed = Update(
-        EntryTable.Of<PendingEntry>("approval_requests", pending => [pending], entries => entries.State().Remarks().WrittenVersion()));
+        EntryTable.Of<PendingEntry>("approval_requests", pending => [pending], entries => entries.State().Remarks().DerivedVersion()));
 
     private static readonly (EntryTable Table, string Sql) Rewritten = Update(
         EntryTable.Of<PendingEntry>("approval_requests", pending => [pending], entries => entries.Content()),

@@ -62,7 +62,7 @@ updated AS (
   UPDATE approval_requests r
   SET version = u.version, head_hash = u.head_hash, stage = u.stage, escalation_level = u.escalation_level, status = u.status, updated_at = u.updated_at,
     deadline = u.deadline, decided_at = u.decided_at, ready_at = u.ready_at, outcome = u.outcome, cause = u.cause, state = u.state,
-    paused_ms = u.paused_ms, comments = coalesce(u.comments, r.comments), remarks = u.remarks, written_version = u.version,
+    paused_ms = u.paused_ms, comments = coalesce(u.comments, r.comments), remarks = u.remarks, derived_version = u.version,
     result = u.result, requests_changes = u.requests_changes
   FROM unnest(
     @id, @expected, @version, @head_hash, @stage, @escalation_level, @status, @updated_at, @deadline,

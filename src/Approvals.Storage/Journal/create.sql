@@ -31,7 +31,7 @@ created AS (
     version, head_hash, stage, escalation_level, status, updated_at, deadline, decided_at, outcome, cause, state, ready_at,
     context_key, files_key, policy_name, policy_version, job_id, initiator, concurrency, group_key, order_at,
     service, environment, deployed_commit, is_rollback,
-    valid_for_ms, window_end, is_administration, excludes_reset_accounts, written_version)
+    valid_for_ms, window_end, is_administration, excludes_reset_accounts, derived_version)
   SELECT
     c.id, c.requester, c.priority, c.allow_self_approval, c.created_at, c.workflow_id, c.idempotency_key, c.body_hash, c.tags, c.title, c.request,
     c.version, c.head_hash, c.stage, c.escalation_level, c.status, c.updated_at, c.deadline, c.decided_at, c.outcome, c.cause, c.state,

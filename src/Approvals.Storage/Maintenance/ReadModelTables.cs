@@ -18,7 +18,7 @@ internal sealed class ReadModelTables
         "approval_requests", pending => [pending], entries => entries.Request().State().Remarks());
 
     private static readonly EntryTable WrittenRequests = EntryTable.Of<PendingEntry>(
-        "approval_requests", pending => [pending], entries => entries.Request().State().Remarks().WrittenVersion());
+        "approval_requests", pending => [pending], entries => entries.Request().State().Remarks().DerivedVersion());
 
     private static readonly EntryTable[] AllTables =
     [

@@ -15,7 +15,7 @@ internal sealed class StateRebuild(SqlDatabase database, IOlderVersions olderVer
     public const string Name = "request state";
 
     /// <summary>The migration that makes the existing requests outdated.</summary>
-    public const int Version = 61;
+    public const int Version = 68;
 
     private readonly SqlDialect dialect = database.Dialect;
 

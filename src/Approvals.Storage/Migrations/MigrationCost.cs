@@ -5,7 +5,7 @@ namespace Approvals.Storage.Migrations;
 /// <summary>Finds the work that grows with the data in a migration's SQL, because a released migration cannot gain a declaration.</summary>
 internal static partial class MigrationCost
 {
-    private static readonly string[] Bookkeeping = ["schema_migrations", "approval_search_version"];
+    private static readonly string[] Bookkeeping = ["schema_migrations", "approval_search_version", "state_rebuild"];
 
     /// <summary>The existing tables that the migration indexes, rewrites or fills from a query.</summary>
     public static IReadOnlyList<string> TablesOf(Migration migration) =>

@@ -6,10 +6,10 @@ namespace Approvals.Storage.Migrations;
 /// <summary>The rollback to the schema of the previous release, as the upgrade guide describes it.</summary>
 public sealed record RollbackPlan(IReadOnlyList<DataLoss> Losses)
 {
-    public const string PreviousRelease = "0.7.0";
+    public const string PreviousRelease = "0.8.0";
 
     /// <summary>The newest migration that the previous release knows.</summary>
-    public const int PreviousSchema = 59;
+    public const int PreviousSchema = 66;
 
     /// <summary>False if the release can start without the rollback. It then ignores the data in <see cref="Losses"/>.</summary>
     public bool IsRequired { get; private init; }

@@ -16,7 +16,7 @@ internal sealed class LoadClients
     /// <param name="policyClients">
     /// The number of additional clients that work under named policies, and also of clients that freeze one. The nodes must issue tokens.
     /// </param>
-    /// <param name="hasEnvironment">True to add deployments to an environment, which the previous release cannot run beside.</param>
+    /// <param name="hasEnvironment">True to add deployments to an environment.</param>
     public LoadClients(
         Recorder recorder, Func<Endpoint> chooseEndpoint, int clients, int seed, int approvals = 48, bool areHasty = false,
         string company = "example.com", int deadlineClients = 0, int policyClients = 0, bool hasEnvironment = false)

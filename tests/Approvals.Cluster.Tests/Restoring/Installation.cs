@@ -41,16 +41,6 @@ internal sealed class Installation : IAsyncDisposable
 
     public void UseFile(string path) => settings["Database__ConnectionString"] = path;
 
-    /// <summary>Adds the setting that <c>doctor</c> prints for a rollback on SQLite.</summary>
-    public async Task UseGeneratedKeyFileAsync()
-    {
-        if (postgres is not null)
-            return;
-        var report = await RunAsync("approvals-server doctor || true");
-        var printed = report.Split([' ', '\n']).Where(word => word.StartsWith("DataProtection__KeyFile=", StringComparison.Ordinal));
-        settings["DataProtection__KeyFile"] = printed.ShouldHaveSingleItem(report).Split('=', 2)[1];
-    }
-
     /// <param name="assembly">Null for the current version.</param>
     /// <param name="isRestarted">True to start the node again if it ends itself, as systemd does.</param>
     public async Task StartAsync(string? assembly = null, bool isRestarted = false)

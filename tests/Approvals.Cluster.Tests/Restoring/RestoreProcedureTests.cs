@@ -203,8 +203,6 @@ public sealed class RestoreProcedureTests
         Manual.StepsOf("upgrade.md", "Roll back from a backup").ShouldBeEmpty();
         if (isFromBackup)
             await RestoreAsync(site, provider, hasPrevious: true);
-        else
-            await site.UseGeneratedKeyFileAsync();
         await site.RunAsync(Manual.StepsOf("upgrade.md", "Revert database migrations").Single());
         await site.StartAsync(ReleasedServer.Previous);
 

@@ -31,7 +31,8 @@ public sealed class RollingUpgradeTests(ITestOutputHelper output) : IDisposable
         await using var cluster = await TestCluster.StartReleasedAsync(
             3, ReleasedServer.Previous, ("PublicUrl", "https://approvals.example.com"), ("DataProtection__KeyFile", keyFile));
         using var recorder = new Recorder(cluster.HistoryFile);
-        var clients = new LoadClients(recorder, cluster.ChooseEndpoint, clients: 8, Rounds.Seed(), deadlineClients: 1, policyClients: 2);
+        var clients = new LoadClients(
+            recorder, cluster.ChooseEndpoint, clients: 8, Rounds.Seed(), deadlineClients: 1, policyClients: 2, hasEnvironment: true);
         await WorkAsync(cluster, recorder);
         foreach (var (assembly, node) in assemblies.SelectMany(next => cluster.Nodes.Select(member => (next, member))))
         {

@@ -18,18 +18,21 @@ public sealed class StateUpgradeTests
     [Theory]
     [InlineData("sqlite")]
     [InlineData("postgres")]
-    public async Task Approver_whom_an_operator_replaced_under_0_6_0_cannot_take_the_vote_back(string provider)
+    public async Task Result_that_0_7_0_stored_is_found_by_the_filter_after_the_rebuild(string provider)
     {
         await using var site = await Installation.CreateAsync(provider);
-        await site.StartAsync(ReleasedServer.Of("0.6.0"));
-        var path = await ReplaceAnnAsync(site.Node.Client);
+        await site.StartAsync(ReleasedServer.Predecessor);
+        var created = await Ci.PostAsync(site.Node.Client, "/api/approvals", new { title = "Release" });
+        var path = "/api/approvals/" + created.Text("id");
+        (await Ann.PostAsync(site.Node.Client, path + "/approve")).Status.ShouldBe(200);
+        (await Ci.PostAsync(site.Node.Client, path + "/result", new { outcome = "failed" })).Status.ShouldBe(200);
         await site.StopAsync();
 
         await site.StartAsync();
 
-        (await Ann.DeleteAsync(site.Node.Client, path + "/delegate")).Status.ShouldBe(403);
-        (await Ann.PostAsync(site.Node.Client, path + "/approve")).Status.ShouldBe(403);
         await Eventually.Async(async () => await site.RunAsync("approvals-server rebuild --check") == Clean);
+        var failed = await Ci.GetAsync(site.Node.Client, "/api/approvals/history?result=failed");
+        failed.Body!.Value.GetProperty("items").GetArrayLength().ShouldBe(1);
     }
 
     [Theory]
@@ -41,7 +44,6 @@ public sealed class StateUpgradeTests
         await site.StartAsync();
         var path = await ReplaceAnnAsync(site.Node.Client);
         await site.StopAsync();
-        await site.UseGeneratedKeyFileAsync();
         await site.StartAsync(ReleasedServer.Previous);
         (await Ci.PostAsync(site.Node.Client, path + "/comments", new { text = "Ready." })).Status.ShouldBe(201);
         await site.StopAsync();

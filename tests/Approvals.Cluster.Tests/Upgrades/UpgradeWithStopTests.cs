@@ -20,10 +20,10 @@ public sealed class UpgradeWithStopTests
     private static readonly Person Ci = Person.Of("ci", "requester");
     private static readonly Person Ann = Person.Of("ann", "approver");
 
-    private readonly string released = ReleasedServer.Of("0.6.0");
+    private readonly string released = ReleasedServer.Predecessor;
 
     [Fact]
-    public async Task Server_and_commands_refuse_beside_0_6_0_and_change_nothing()
+    public async Task Server_and_commands_refuse_beside_0_7_0_and_change_nothing()
     {
         await using var site = await Installation.CreateAsync("postgres");
         await site.StartAsync(released);
@@ -35,7 +35,7 @@ public sealed class UpgradeWithStopTests
         {
             var refusal = await Should.ThrowAsync<InvalidOperationException>(() => site.RunAsync($"approvals-server {arguments}"));
             refusal.Message.ShouldContain("ended with 1:");
-            refusal.Message.ShouldContain("is running a version before 0.7.0");
+            refusal.Message.ShouldContain("is running a version before 0.8.0");
             refusal.Message.ShouldContain(Remedy);
         }
 
@@ -46,7 +46,7 @@ public sealed class UpgradeWithStopTests
     [Theory]
     [InlineData("sqlite")]
     [InlineData("postgres")]
-    public async Task Version_0_6_0_upgrades_after_a_stop_and_cannot_start_again(string provider)
+    public async Task Version_0_7_0_upgrades_after_a_stop_and_cannot_start_again(string provider)
     {
         await using var site = await Installation.CreateAsync(provider);
         await site.StartAsync(released);
@@ -59,11 +59,11 @@ public sealed class UpgradeWithStopTests
         (await Ann.PostAsync(site.Node.Client, path + "/approve")).Text("status").ShouldBe("approved");
         (await Ci.PostAsync(site.Node.Client, path + "/start", key: "run")).Status.ShouldBe(200);
         await Eventually.Async(async () => await site.RunAsync("approvals-server db migrate --dry-run") == "Nothing to do.\n");
-        (await site.RunAsync("approvals-server doctor || true")).ShouldContain("version 0.7.0 can start on this database");
+        (await site.RunAsync("approvals-server doctor || true")).ShouldContain("version 0.8.0 can start on this database");
         await site.StopAsync();
 
         await Should.ThrowAsync<InvalidOperationException>(() => site.StartAsync(released));
-        await Eventually.Async(() => site.Node.Output.Contains("requires schema version 59 or later", StringComparison.Ordinal));
+        await Eventually.Async(() => site.Node.Output.Contains("requires schema version 66 or later", StringComparison.Ordinal));
     }
 
     [Fact]

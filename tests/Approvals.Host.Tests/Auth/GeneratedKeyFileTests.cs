@@ -48,7 +48,6 @@ public sealed class GeneratedKeyFileTests : IDisposable
         (await site.Host.Services.GetRequiredService<ReceiptKeys>().KnownAsync(default))[0].CanSign.ShouldBeTrue();
         if (!OperatingSystem.IsWindows())
             File.GetUnixFileMode(KeyFile).ShouldBe(UnixFileMode.UserRead | UnixFileMode.UserWrite);
-        (await RunAsync("doctor")).ShouldContain($"start it with DataProtection__KeyFile={KeyFile}");
     }
 
     [Theory]
@@ -103,7 +102,6 @@ public sealed class GeneratedKeyFileTests : IDisposable
         await File.WriteAllTextAsync(configured, new string('k', 48));
         await using (var takeover = KeysWith(("DataProtection:KeyFile", configured)))
             await takeover.GetRequiredService<StoredKeyEncryption>().RunAsync(default);
-        (await RunAsync("doctor")).ShouldNotContain(KeyFile);
         File.Delete(KeyFile);
 
         await using var later = KeysWith(("DataProtection:KeyFile", configured));

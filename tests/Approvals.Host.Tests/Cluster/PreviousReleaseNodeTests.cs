@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Approvals.Application.Cluster;
 using Approvals.Host.Tests.Support;
 using Approvals.Host.Tests.Support.Services;
@@ -39,23 +38,15 @@ public sealed class PreviousReleaseNodeTests
         (await ReadPlanAsync()).ShouldNotBeNull().IsRequired.ShouldBeTrue();
     }
 
-    [Theory]
-    [InlineData("/api/freezes", "")]
-    [InlineData("/api/freeze-schedules", """ ,"timeZone":"UTC","weekly":[{"from":"fri 16:00","until":"mon 08:00"}] """)]
-    public async Task Only_a_stored_freeze_of_services_prevents_its_return(string path, string times)
+    [Fact]
+    public async Task Environment_and_a_freeze_of_services_do_not_prevent_its_return()
     {
         await using var service = new Service("sqlite", null);
         var root = User.Of("root@company.com", ["operator"]);
-        Task<Reply> FreezeAsync(string scope) =>
-            service.PostAsync(root, path, JsonNode.Parse($$"""{"reason":"Outage"{{scope}}{{times}}}"""));
 
-        (await FreezeAsync("")).Expect(201);
-        (await FreezeAsync(""" ,"environments":["unknown"] """)).Expect(400);
+        (await service.SendAsync(root, HttpMethod.Put, "/api/policies/deploy", new { environment = "production" })).Expect(201);
+        (await service.PostAsync(root, "/api/freezes", new { reason = "Outage", services = (string[])["shop"] })).Expect(201);
+
         (await RollbackPlan.ReadAsync(service.Services, default)).ShouldBeNull();
-        (await FreezeAsync(""" ,"services":["shop"] """)).Expect(201);
-
-        var plan = (await RollbackPlan.ReadAsync(service.Services, default)).ShouldNotBeNull();
-        plan.IsRequired.ShouldBeTrue();
-        plan.DescribeLosses().ShouldContain("Environments and services of freeze");
     }
 }

@@ -8,6 +8,7 @@ using Approvals.Application.Protection;
 using Approvals.Application.Reading;
 using Approvals.Domain;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.NamedPolicies.Fields;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 using Approvals.Host.Tests.Support.Api;
@@ -49,6 +50,8 @@ public sealed class OlderNodeCompletenessTests
                 () => PutAsync(new RunningOlderNode(), PolicyExamples.For(field).After),
                 $"The previous release ignores {field}. If that is safe, add it to PolicyExamples.Harmless. "
                 + "If not, give it ExcludesPreviousRelease in PolicyFieldCatalog.");
+            var dryRun = await PutAsync(new RunningOlderNode(), PolicyExamples.For(field).After, isDryRun: true);
+            dryRun.Policy.ShouldNotBeNull("A dry run stores nothing, so it needs no guard.");
         }
 
         PreviousRelease.PolicyFields.Except(PolicyExamples.Fields, StringComparer.Ordinal)
@@ -76,25 +79,21 @@ public sealed class OlderNodeCompletenessTests
     }
 
     [Fact]
-    public async Task Dry_run_and_a_policy_without_an_environment_do_not_prevent_a_rollback()
-    {
-        (await PutAsync(new RunningOlderNode(), "'environment':'production'", isDryRun: true)).Policy.ShouldNotBeNull();
-        (await PutAsync(new RunningOlderNode(), "'shareConcurrency':true")).Policy.ShouldNotBeNull();
-    }
+    public async Task Policy_that_the_previous_release_can_enforce_does_not_prevent_a_rollback() =>
+        (await PutAsync(new RunningOlderNode(), new PolicyDocument { Environment = "production" })).Policy.ShouldNotBeNull();
 
     [Fact]
-    public void Only_storing_an_environment_keeps_the_previous_release_from_starting()
+    public void Only_storing_a_guarded_field_keeps_the_previous_release_from_starting()
     {
-        NamedPolicy[] policies = [PolicyExample.Named(new PolicyDocument { Environment = "production" })];
+        PolicyField[] fields = [new("description") { ExcludesPreviousRelease = policy => policy.Description is not null }];
+        var guarded = PolicyExample.Named(new PolicyDocument { Description = "Guarded" });
         var call = AdminCall.Of(PolicyExample.Requester);
 
-        RequiredSchema.Of(policies, call).ShouldBe(SchemaRequirement.NoOlderNodeAgain);
-        RequiredSchema.Of(policies, call with { IsTrial = true }).ShouldBe(SchemaRequirement.NoOlderNodeRunning);
-        RequiredSchema.Of([policies[0] with { IsDeleted = true }], call).ShouldBeNull();
+        RequiredSchema.Of([guarded], call, fields).ShouldBe(SchemaRequirement.NoOlderNodeAgain);
+        RequiredSchema.Of([guarded], call with { IsTrial = true }, fields).ShouldBe(SchemaRequirement.NoOlderNodeRunning);
+        RequiredSchema.Of([guarded with { IsDeleted = true }], call, fields).ShouldBeNull();
+        RequiredSchema.Of([PolicyExample.Named(new PolicyDocument())], call, fields).ShouldBeNull();
     }
-
-    private static Task<PolicyPutResult> PutAsync(IOlderVersions older, string members, bool isDryRun = false) =>
-        PutAsync(older, PolicyExample.Parse($"{{{members}}}"), isDryRun);
 
     private static Task<PolicyPutResult> PutAsync(IOlderVersions older, PolicyDocument document, bool isDryRun = false)
     {

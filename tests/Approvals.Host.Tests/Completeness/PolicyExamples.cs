@@ -14,10 +14,7 @@ internal static class PolicyExamples
     private const string IsTwo = "{'path':'/n','op':'eq','value':2}";
 
     /// <summary>The new fields that the previous release can safely ignore, each with the reason. Any other needs a guard.</summary>
-    public static readonly Dictionary<string, string> Harmless = new(StringComparer.Ordinal)
-    {
-        ["examples.service"] = "An example only tests its policy, and decides no request.",
-    };
+    public static readonly Dictionary<string, string> Harmless = new(StringComparer.Ordinal);
 
     /// <summary>The server sets these, and discards them when a policy is saved.</summary>
     private static readonly string[] Metadata = ["name", "version", "updatedAt", "updatedBy", "warnings"];

@@ -1,6 +1,6 @@
 namespace Approvals.Host.Tests.Completeness;
 
-/// <summary>The names that version 0.7.0 knows. Add to these lists only when a newer version becomes the previous release.</summary>
+/// <summary>The names that version 0.8.0 knows. Add to these lists only when a newer version becomes the previous release.</summary>
 internal static class PreviousRelease
 {
     public static readonly string[] Commands =
@@ -31,6 +31,7 @@ internal static class PreviousRelease
         "requireComment", "requireInitiator", "requireMinApprovers", "requireMinRejections", "shareConcurrency", "stages.anyOf.fallback",
         "stages.anyOf.from", "stages.anyOf.min", "stages.mandatory", "stages.name", "stages.rules.fallback", "stages.rules.from",
         "stages.rules.min", "stages.shareVotes", "stages.timeoutMs", "timeZone", "timeoutAction", "timeoutMs", "validForMs",
+        "environment", "examples.service", "promoteFrom", "services",
         .. ConditionFields("autoApprove"),
         .. ConditionFields("autoReject.when"),
         .. ConditionFields("stages.when"),

@@ -27,12 +27,12 @@ public sealed partial class StoredFormatTests
     [InlineData("postgres")]
     public async Task Rollback_restores_the_schema_of_the_previous_release(string provider)
     {
-        var database = await RestoreAsync(9, provider);
+        var database = await RestoreAsync(10, provider);
         var released = await SchemaAsync(provider, database);
 
         await MigrateAsync(provider, database);
-        released.Except(await SchemaAsync(provider, database)).ShouldNotBeEmpty("the upgrade drops indexes");
-        await MigrateAsync(provider, database, "--to", "59");
+        released.Except(await SchemaAsync(provider, database)).ShouldNotBeEmpty("the upgrade replaces triggers");
+        await MigrateAsync(provider, database, "--to", "66");
 
         (await SchemaAsync(provider, database)).ShouldBe(released);
     }

@@ -84,10 +84,10 @@ public sealed partial class BackupTests : IDisposable
         await ShouldHaveAsync(Postgres(server, moved), acknowledged);
         await ShellAsync(Command("--successor unused"));
 
-        (await ShellAsync(Command("--to 59"))).ShouldContain("0060_previous_release rolled back");
+        (await ShellAsync(Command("--to 66"))).ShouldContain("0067_previous_release rolled back");
         var migrated = await ShellAsync(Command("--dry-run"));
-        migrated.ShouldContain("0060_previous_release would be applied\n");
-        migrated.ShouldContain("0060_previous_release applied\n");
+        migrated.ShouldContain("0067_previous_release would be applied\n");
+        migrated.ShouldContain("0067_previous_release applied\n");
     }
 
     [Fact]

@@ -28,7 +28,7 @@ public sealed class OutdatedStateTests : IDisposable
     public async Task Approver_who_was_replaced_before_the_upgrade_cannot_take_the_vote_back()
     {
         var path = await ReplaceAnnAsync();
-        await RunAsync("db", "migrate", "--to", "59");
+        await RunAsync("db", "migrate", "--to", "66");
         await ExecuteAsync($"UPDATE approval_requests SET {ForgetReplacement}");
 
         await using var service = new Service("sqlite", Database);

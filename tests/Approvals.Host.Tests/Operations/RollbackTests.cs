@@ -21,12 +21,12 @@ public sealed class RollbackTests : IDisposable
         var database = await NewDatabaseAsync(provider);
         (await MigrateAsync(database)).Code.ShouldBe(0);
 
-        var refused = await MigrateAsync(database, "--to", "56", "--allow-data-loss");
+        var refused = await MigrateAsync(database, "--to", "59", "--allow-data-loss");
 
         (refused.Code, refused.Output).ShouldBe((1, ""));
-        refused.Errors.ShouldContain("Run 'db migrate --to 59' with this version, and then 'db migrate --to 56' with version 0.7.0.");
+        refused.Errors.ShouldContain("Run 'db migrate --to 66' with this version, and then 'db migrate --to 59' with version 0.8.0.");
         (await MigrateAsync(database, "--dry-run")).Output.ShouldBe("Nothing to do.\n");
-        (await MigrateAsync(database, "--to", "59")).Output.ShouldEndWith("0060_previous_release rolled back\n");
+        (await MigrateAsync(database, "--to", "66")).Output.ShouldEndWith("0067_previous_release rolled back\n");
     }
 
     [Fact]

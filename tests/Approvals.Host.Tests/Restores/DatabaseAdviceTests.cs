@@ -49,17 +49,18 @@ public sealed class DatabaseAdviceTests : IDisposable
             await storage.GetRequiredService<IOlderVersions>().ShutOutAsync(default);
 
             var plan = await RollbackPlan.ReadAsync(storage, default);
-            plan.ShouldNotBeNull().Instructions().ShouldContain("run 'db migrate --to 59', which loses nothing");
+            plan.ShouldNotBeNull().Instructions().ShouldContain("run 'db migrate --to 66', which loses nothing");
         }
 
-        (await DoctorAsync(file)).ShouldContain("version 0.7.0 can no longer start on this database");
+        (await DoctorAsync(file)).ShouldContain("version 0.8.0 can no longer start on this database");
     }
 
     [Fact]
     public async Task Doctor_and_the_upgrade_guide_name_the_last_migration_of_the_previous_release()
     {
         var file = Path.Combine(folder, "released.db");
-        File.Copy(StoredFormatTests.PathOf(9, "sqlite.db"), file);
+        File.Copy(StoredFormatTests.PathOf(10, "sqlite.db"), file);
+        File.Copy(StoredFormatTests.PathOf(10, "sqlite.key"), file + ".key");
         await using (var released = new SqliteConnection($"Data Source={file};Pooling=false"))
             (await released.ExecuteScalarAsync<int>("SELECT max(version) FROM schema_migrations")).ShouldBe(RollbackPlan.PreviousSchema);
         var options = new DatabaseOptions { ConnectionString = file };

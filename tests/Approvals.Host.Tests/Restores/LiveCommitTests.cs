@@ -43,22 +43,6 @@ public sealed class LiveCommitTests
         (await LiveAsync(server)).GetProperty("restoredAt").ValueKind.ShouldBe(JsonValueKind.Null);
     }
 
-    [MatrixTheory]
-    [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
-    public async Task No_run_from_before_a_return_to_the_previous_release_is_live(string provider)
-    {
-        await using var server = await DeployAroundBackupAsync(provider);
-        await server.StopAsync();
-
-        await server.RunAsync("db", "migrate", "--to", "59", "--allow-data-loss");
-        await server.RunAsync("db", "migrate");
-        await server.RunAsync("rebuild");
-        await server.StartAsync();
-
-        var baseline = await server.Site.CallAsync(Root, HttpMethod.Get, "/api/baseline?policy=staging&service=shop");
-        baseline.Json.GetProperty("commits").GetArrayLength().ShouldBe(0);
-    }
-
     private static async Task<RestoredSite> DeployAroundBackupAsync(string provider)
     {
         var server = new RestoredSite(provider);

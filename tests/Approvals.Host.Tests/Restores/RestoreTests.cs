@@ -253,7 +253,7 @@ public sealed class RestoreTests
     }
 
     [Fact]
-    public async Task State_that_the_previous_release_stored_without_its_attempt_is_no_fault()
+    public async Task State_that_an_older_version_stored_without_its_attempt_is_no_fault()
     {
         await using var server = new RestoredSite("sqlite");
         await server.StartAsync();

@@ -158,7 +158,7 @@ public sealed class RetirementTests
         await successor.UseEmptyDatabaseAsync();
         await server.RunAsync("db", "copy", "--to", successor.Argument);
         await successor.UseEmptyDatabaseAsync();
-        string[] changes = ["db migrate", "db migrate --dry-run", "db migrate --to 59", "rebuild", "invite ann@example.com"];
+        string[] changes = ["db migrate", "db migrate --dry-run", "db migrate --to 66", "rebuild", "invite ann@example.com"];
 
         foreach (var command in changes.Select(change => change.Split(' ')).Append(["db", "copy", "--to", successor.Argument]))
         {
@@ -211,7 +211,7 @@ public sealed class RetirementTests
     }
 
     [Fact]
-    public async Task File_that_the_previous_release_moved_is_retired()
+    public async Task File_that_version_0_6_0_moved_is_retired()
     {
         await using var server = new RestoredSite("sqlite");
         var approved = await ApproveAndStopAsync(server);

@@ -102,7 +102,7 @@ public sealed class DatabaseCopyTests : IAsyncLifetime
               VALUES ('0199aaaa-0001-7000-8000-000000000042', 'deploy', 2, 'user:a', 'email', 'a@b.c', 1, 21, 'busy', 22);
             INSERT INTO policy_notice_reads VALUES ('user:a', 'deploy', 2);
             INSERT INTO state_rebuild VALUES ('0199aaaa-0001-7000-8000-000000000002', '0199aaaa-0001-7000-8000-000000000001', 1, 2);
-            UPDATE approval_requests SET written_version = NULL;
+            UPDATE approval_requests SET derived_version = NULL;
             INSERT INTO outdated_requests SELECT min(id), 'A fault.' FROM approval_requests;
             INSERT INTO idempotency_keys VALUES ('s', 'h', 't', 11);
             INSERT INTO collected_decisions VALUES ('0199aaaa-0001-7000-8000-000000000002', 'k', NULL, 1769850000000)

@@ -5,6 +5,7 @@ using Approvals.Domain;
 using Approvals.Domain.PersonalData;
 using Approvals.Domain.Reporting;
 using Approvals.Storage.Maintenance;
+using Approvals.Storage.Migrations;
 using Approvals.Storage.Tests.Journal;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
@@ -33,6 +34,8 @@ public abstract class StateRebuildContract : JournalContract
     public async Task State_that_an_older_version_rewrote_is_derived_when_it_is_loaded_and_stored_in_the_background()
     {
         var approval = await VotedAsync();
+        // The rebuild leaves the previous release's column as it is.
+        await Database.QueryAsync("UPDATE approval_requests SET written_version = version");
         var rows = await Database.AllValuesAsync();
         await RewriteAsOlderVersionAsync(approval);
         await Database.QueryAsync("DELETE FROM approval_votes");
@@ -137,7 +140,7 @@ public abstract class StateRebuildContract : JournalContract
         approval = await ApplyAsync(approval, new ApprovalCommand.ReportResult(Some.Requester, ResultOutcome.Failed));
         if (isErased)
             await ApplyAsync(approval, new ApprovalCommand.Erase(Some.Operator, "Requested"));
-        await UpgradeAfterAsync("SELECT 1");
+        await UpgradeFromSchemaWithoutFilterColumnsAsync();
 
         await Services.FinishRebuildsAsync();
 
@@ -153,11 +156,27 @@ public abstract class StateRebuildContract : JournalContract
         var approval = await ApplyAsync(await VotedAsync(), rejection);
         if (isErased)
             await ApplyAsync(approval, new ApprovalCommand.Erase(Some.Operator, "Requested"));
-        await UpgradeAfterAsync("SELECT 1");
+        await UpgradeFromSchemaWithoutFilterColumnsAsync();
 
         await Services.FinishRebuildsAsync();
 
         (await Database.QueryAsync("SELECT id FROM approval_requests WHERE requests_changes")).Count.ShouldBe(1);
+    }
+
+    [Fact]
+    public async Task Upgrade_starts_an_unfinished_pass_of_the_previous_release_again()
+    {
+        var approval = await VotedAsync();
+        var id = Database.Literal(approval.Id);
+
+        await UpgradeAfterAsync($"""
+            UPDATE approval_requests SET {DropComment};
+            INSERT INTO state_rebuild (last_id, after_id, done, total) VALUES ({id}, {id}, 1, 1)
+            """);
+
+        ShouldBeSame(await LoadAsync(approval.Id), approval);
+        await Services.FinishRebuildsAsync();
+        (await StoredStateAsync(approval)).ShouldContain("Checked");
     }
 
     [Fact]
@@ -168,7 +187,7 @@ public abstract class StateRebuildContract : JournalContract
 
         await Services.FinishRebuildsAsync();
 
-        (await Database.QueryAsync("SELECT written_version FROM approval_requests"))[0][0].ShouldBeNull();
+        (await Database.QueryAsync("SELECT derived_version FROM approval_requests"))[0][0].ShouldBeNull();
     }
 
     [Theory]
@@ -290,9 +309,12 @@ public abstract class StateRebuildContract : JournalContract
 
     protected async Task<Approval> VotedAsync() => await ApplyAsync(await CreatedAsync(), Some.Approve(Some.Ann, "Checked"));
 
-    /// <summary>A commit of an older version names the column <c>version</c>, but not <c>written_version</c>.</summary>
-    protected Task RewriteAsOlderVersionAsync(Approval approval) =>
-        Database.QueryAsync($"UPDATE approval_requests SET version = version, {DropComment} WHERE id = {Database.Literal(approval.Id)}");
+    /// <summary>A commit of the previous release sets <c>written_version</c>, but not <c>derived_version</c>.</summary>
+    protected Task RewriteAsOlderVersionAsync(Approval approval) => Database.QueryAsync(
+        $"""
+        UPDATE approval_requests SET version = version, written_version = version, {DropComment}
+        WHERE id = {Database.Literal(approval.Id)}
+        """);
 
     protected async Task<string> StoredStateAsync(Approval approval) =>
         (string)(await Database.QueryAsync($"SELECT state FROM approval_requests WHERE id = {Database.Literal(approval.Id)}"))[0][0]!;
@@ -301,9 +323,15 @@ public abstract class StateRebuildContract : JournalContract
     protected async Task UpgradeAfterAsync(string sql)
     {
         var schema = Services.GetRequiredService<ISchema>();
-        await schema.RevertAsync(59, allowDataLoss: false, default);
+        await schema.RevertAsync(RollbackPlan.PreviousSchema, allowDataLoss: false, default);
         await Database.QueryAsync(sql);
         await schema.PrepareAsync(default);
+    }
+
+    private async Task UpgradeFromSchemaWithoutFilterColumnsAsync()
+    {
+        await Database.UseSchemaAsync(59);
+        await Services.GetRequiredService<ISchema>().PrepareAsync(default);
     }
 
     private async Task<Approval> ApplyAsync(Approval before, ApprovalCommand command)

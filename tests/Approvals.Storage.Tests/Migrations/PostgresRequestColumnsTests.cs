@@ -91,9 +91,8 @@ public sealed class PostgresRequestColumnsTests : RequestColumnsContract
     [Fact]
     public async Task Drop_of_the_triggers_gives_way_to_an_open_transaction_and_is_repeated()
     {
-        await Schema.RevertAsync(RollbackPlan.PreviousSchema, allowDataLoss: false, default);
-        await Database.QueryAsync("DROP INDEX approval_requests_policy");
-        await Schema.PrepareAsync(default);
+        await UpgradeWithoutDropsAsync();
+        await Database.QueryAsync($"DROP INDEX IF EXISTS {string.Join(", ", IndexChanges.Superseded)}");
         await using var other = new NpgsqlConnection(ConnectionString);
         await other.OpenAsync();
         await other.ExecuteAsync("BEGIN; LOCK approval_requests IN ROW EXCLUSIVE MODE", null, default);
@@ -110,8 +109,7 @@ public sealed class PostgresRequestColumnsTests : RequestColumnsContract
     [Fact]
     public async Task Role_that_does_not_own_the_tables_starts_and_leaves_the_indexes_to_the_owner()
     {
-        await Schema.RevertAsync(RollbackPlan.PreviousSchema, allowDataLoss: false, default);
-        await Schema.PrepareAsync(default);
+        await UpgradeWithoutDropsAsync();
         await using var asRole = new PostgresDatabaseOf(await NewRoleAsync());
 
         var services = await asRole.ServicesAsync();
@@ -150,6 +148,15 @@ public sealed class PostgresRequestColumnsTests : RequestColumnsContract
         // The role connects to the server's own port, because the release tier's PgBouncer knows only one user.
         var port = (await Database.QueryAsync("SHOW port"))[0][0];
         return $"{ConnectionString};Port={port};Username={role};Password=secret";
+    }
+
+    /// <summary>Upgrades the schema of version 0.7.0, and finishes every rebuild except the drop of the superseded objects.</summary>
+    private async Task UpgradeWithoutDropsAsync()
+    {
+        await Database.UseSchemaAsync(ColumnFill.Version);
+        await Schema.PrepareAsync(default);
+        foreach (var rebuild in Services.GetServices<IRebuild>().Where(rebuild => rebuild is not SupersededObjects))
+            (await rebuild.AdvanceUntilStoppedAsync()).ShouldBe(RebuildStep.Complete);
     }
 
     private async Task MigrateWithoutFillAsync()

@@ -68,6 +68,7 @@ public abstract class RequestColumnsContract : CommandContract
     [Theory]
     [InlineData(34)]
     [InlineData(WithoutColumns)]
+    [InlineData(ColumnFill.Version)]
     public async Task Upgrade_drops_the_triggers_and_indexes_that_read_the_json_after_the_fill(int from)
     {
         await ApprovedAsync();
@@ -78,20 +79,6 @@ public abstract class RequestColumnsContract : CommandContract
 
         (await CountAsync("concurrency = 'ida'")).ShouldBe(1);
         (await JsonReadersAsync()).ShouldBeEmpty();
-    }
-
-    [Fact]
-    public async Task Rollback_restores_the_triggers_whether_or_not_they_were_dropped()
-    {
-        await Schema.RevertAsync(RollbackPlan.PreviousSchema, allowDataLoss: false, default);
-        var restored = await JsonReadersAsync();
-        restored.ShouldContain("approval_requests_fill");
-        await Services.GetRequiredService<SqlDatabase>().Unlimited.TransactionAsync(
-            connection => Migration.UpgradeAsync(connection, Services.GetRequiredService<SqlDatabase>(), progress: null, default), default);
-
-        await Schema.RevertAsync(RollbackPlan.PreviousSchema, allowDataLoss: false, default);
-
-        (await JsonReadersAsync()).ShouldBe(restored);
     }
 
     [Fact]

@@ -7,7 +7,7 @@ namespace Approvals.Storage.Tests.Migrations;
 public sealed partial class UndoScriptTests
 {
     /// <summary>Tables and columns that no count needs to name: bookkeeping, derived values, and parts of a record that is counted as a whole.</summary>
-    private static readonly string[] Uncounted = ["outdated_requests", "state_rebuild", "written_version", "result", "requests_changes"];
+    private static readonly string[] Uncounted = ["derived_version"];
 
     [Fact]
     public void Exactly_the_migrations_after_the_previous_release_have_undo_scripts()

@@ -22,7 +22,8 @@ public sealed class UnsupportedNodeTests : JournalContract
     [InlineData(14, null)]
     [InlineData(52, 52)]
     [InlineData(56, 56)]
-    [InlineData(59, 56)]
+    [InlineData(59, 59)]
+    [InlineData(66, 59)]
     [InlineData(56, null)]
     public async Task Upgrade_is_refused_until_the_node_has_stopped(int schema, int? nodeSchema)
     {
@@ -92,7 +93,7 @@ public sealed class UnsupportedNodeTests : JournalContract
     private async Task ShouldRefuseAsync(Task upgrade)
     {
         var refusal = await Should.ThrowAsync<SchemaException>(WithHeartbeatsAsync(upgrade));
-        refusal.Message.ShouldContain("node old is running a version before 0.7.0");
+        refusal.Message.ShouldContain("node old is running a version before 0.8.0");
         refusal.Message.ShouldContain(UnsupportedNodes.Remedy);
     }
 

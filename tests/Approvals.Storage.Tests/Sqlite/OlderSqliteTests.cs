@@ -1,6 +1,5 @@
 using Approvals.Application.Journal;
 using Approvals.Storage.Backups;
-using Approvals.Storage.Migrations;
 using Approvals.Storage.Tests.Journal;
 using Approvals.Storage.Tests.Support;
 using Approvals.Testing;
@@ -38,10 +37,10 @@ public sealed class OlderSqliteTests : JournalContract
     }
 
     [Fact]
-    public async Task Database_of_the_previous_release_can_be_read_after_the_upgrade()
+    public async Task Database_of_version_0_7_0_can_be_read_after_the_upgrade()
     {
         await CreatedAsync();
-        await Schema.RevertAsync(RollbackPlan.PreviousSchema, allowDataLoss: false, default);
+        await Database.UseSchemaAsync(59);
         var failure = await Should.ThrowAsync<InvalidOperationException>(() => ShouldBeReadableAsync(DatabasePath));
         failure.Message.ShouldContain("malformed database schema");
 

@@ -1,5 +1,6 @@
 using System.Data.Common;
 using Approvals.Application.Journal;
+using Approvals.Domain.Audit;
 using Approvals.Testing;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
@@ -32,8 +33,13 @@ public sealed class SqliteFile : Database
 
     protected override string TablesSql => "SELECT name FROM sqlite_master WHERE type = 'table'";
 
-    protected override DbConnection NewConnection() =>
-        new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = Path, Pooling = false }.ConnectionString);
+    protected override DbConnection NewConnection()
+    {
+        var connection = new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = Path, Pooling = false }.ConnectionString);
+        // The triggers of migration 0059 call this function.
+        connection.CreateFunction("sha256", (string text) => HashChain.Sha256(text));
+        return connection;
+    }
 
     public override async Task<IReadOnlyList<IReadOnlyList<object?>>> QueryAsync(string sql)
     {

@@ -28,8 +28,6 @@ public static class PolicyFieldCatalog
         {
             // This also validates services and promoteFrom, which depend on the environment.
             Validate = DeploymentRules.CheckPolicy,
-            // The previous release would let the environment's deployments overlap.
-            ExcludesPreviousRelease = policy => policy.Environment is not null,
             Topic = FieldTopic.Deployments,
             Describe = (policy, _) => policy.Environment is { } name
                 ? [$"Deploys to {name}. Each service's deployments start there in order, under any policy."]

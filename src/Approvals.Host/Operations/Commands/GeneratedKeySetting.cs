@@ -6,7 +6,7 @@ using Approvals.Storage.Keys;
 
 namespace Approvals.Host.Operations.Commands;
 
-/// <summary>The setting for a server that does not look for the generated key file: a PostgreSQL node, or the previous release.</summary>
+/// <summary>The setting for a PostgreSQL node, which does not look for the generated key file.</summary>
 internal static class GeneratedKeySetting
 {
     /// <returns>Null if the generated key file encrypts none of the database's keys.</returns>

@@ -17,8 +17,6 @@ internal static class RollbackCheck
             { IsRequired: true } => Finding.Warning(Part, $"{Release} can no longer start on this database", plan.Instructions()),
             _ => Finding.Warning(Part, $"{Release} can start on this database, but ignores: {plan.DescribeLosses()}"),
         };
-        if (await GeneratedKeySetting.FindAsync(storage, cancellationToken) is { } setting)
-            finding = finding with { Text = $"{finding.Text}; to keep users signed in, start it with {setting}" };
         return finding with { Code = Part };
     }
 }
