@@ -178,8 +178,6 @@ def _follow_page(
             server.reset()
             terminal.create_repository()
         if _has_commands(manual, page):
-            for path in previous_release.COPIED_FILES:
-                terminal.save(Path(path).name, manual.read(path))
             follow(page, previous_manual.setup(), terminal, server)
         for example in examples:
             place = f"{page}:{example.line}"

@@ -27,7 +27,7 @@ public sealed class ManualExampleTests(ITestOutputHelper log)
     [Theory]
     [InlineData("### Upgrade steps\n\n- Rename\n  the option.\n", 9, "Rename the option.", true)]
     [InlineData("### Upgrade steps\n\n- Restart.\n\n### Added\n\n- Rename the option.\n", 9, "Rename the option.", false)]
-    [InlineData("### Upgrade steps\n\n- Migration 0058 adds freeze schedules.\n", 9, "Migration 0058 adds freeze schedules.", false)]
+    [InlineData("### Upgrade steps\n\n- The recipes pass `--service`.\n", 9, "The recipes pass `--service`.", false)]
     [InlineData("### Upgrade steps\n\n- Rename the option.\n", 9, "", false)]
     [InlineData("### Upgrade steps\n\n- Rename the option.\n", 1, "Rename the option.", false)]
     public async Task Exemption_needs_an_example_and_a_new_upgrade_step(string changelog, int line, string step, bool isAccepted)
