@@ -10,6 +10,7 @@ using Microsoft.Extensions.Time.Testing;
 namespace Approvals.Channels.Tests.Deliveries;
 
 /// <summary>Hours pass in seconds, because SQLite takes its time from the virtual clock of the test.</summary>
+[Trait("Tier", "CI")]
 public sealed class RetentionSweeperTests : IAsyncLifetime
 {
     private static readonly TimeSpan Kept = TimeSpan.FromHours(5);

@@ -51,10 +51,12 @@ public sealed class MeaningfulSignTests
     public void Text_is_shown_as_written(string text) => ShouldBeShown(text);
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void Generated_descriptions_are_shown_as_written() =>
         Rounds.Each(Rounds.Of(300), seed => ShouldBeShown(SignedText.Line(new Random(seed))));
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void Generated_comments_are_shown_as_written() => Rounds.Each(Rounds.Of(100), seed =>
     {
         var text = SignedText.Line(new Random(seed));
@@ -67,6 +69,7 @@ public sealed class MeaningfulSignTests
     });
 
     [Fact]
+    [Trait("Tier", "CI")]
     public void Generated_emphasis_is_formatted_between_signs_that_stay() => Rounds.Each(Rounds.Of(200), seed =>
     {
         var random = new Random(seed);

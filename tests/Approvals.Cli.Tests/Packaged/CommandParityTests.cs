@@ -34,7 +34,7 @@ public sealed class CommandParityTests
     }
 
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Release")]
     public async Task CLI_passes_the_checks_of_every_command()
     {
         await using var peer = await StartPeerAsync();

@@ -70,6 +70,7 @@ public sealed class WorkflowTests : IAsyncLifetime
 
     /// <summary>A chain whose first job comes last but one, so that neither a search from the front nor a recursion finds its order in time.</summary>
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task Workflow_with_ten_thousand_jobs_runs_in_whatever_order_they_are_written()
     {
         const int Last = 9_999;

@@ -4,6 +4,7 @@ using Approvals.Testing;
 
 namespace Approvals.Cluster.Tests.DatabaseFailures;
 
+[Trait("Tier", "Release")]
 public sealed class OutageLogTests
 {
     private const string Back = "The database is available again";

@@ -5,6 +5,7 @@ using Xunit.Abstractions;
 namespace Approvals.Cluster.Tests.NodeFailures;
 
 /// <summary>Kills the node (kill -9) at each step of a delivery.</summary>
+[Trait("Tier", "Release")]
 public sealed class DeliveryKillTests(ITestOutputHelper output)
 {
     private static readonly Person Requester = Person.Of("ci@company.com", "requester");
@@ -14,7 +15,6 @@ public sealed class DeliveryKillTests(ITestOutputHelper output)
 
     /// <summary>The steps are the same on both databases, and SQLite adds no other process that could lose a commit.</summary>
     [Fact]
-    [Trait("Tier", "Release")]
     public Task Delivery_arrives_at_least_once_after_a_kill_with_SQLite() => KillAsync("sqlite");
 
     private async Task KillAsync(string provider)

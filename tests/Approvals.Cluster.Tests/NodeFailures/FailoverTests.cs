@@ -26,6 +26,7 @@ public sealed class FailoverTests(FailoverTests.Pair pair, ITestOutputHelper out
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Failover_to_a_lagging_asynchronous_standby_loses_writes_and_the_checker_finds_them()
     {
         var restores = await pair.CountRestoresAsync();

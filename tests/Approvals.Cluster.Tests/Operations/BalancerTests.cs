@@ -9,6 +9,7 @@ namespace Approvals.Cluster.Tests.Operations;
 
 /// <summary>Two nodes behind HAProxy with its delivered settings: round robin, without sticky sessions.</summary>
 [Collection("Under load")]
+[Trait("Tier", "Release")]
 public sealed class BalancerTests(BalancedCluster shared, ITestOutputHelper output) : IClassFixture<BalancedCluster>, IAsyncLifetime
 {
     /// <summary>How many jobs wait for a decision during the rolling restart.</summary>
@@ -27,11 +28,9 @@ public sealed class BalancerTests(BalancedCluster shared, ITestOutputHelper outp
     public Task Kill_of_the_coordinator_costs_a_request_at_most_one_retry() => KillAsync(isCoordinator: true);
 
     [Fact]
-    [Trait("Tier", "Release")]
     public Task Kill_of_a_node_that_is_not_the_coordinator_costs_a_request_at_most_one_retry() => KillAsync(isCoordinator: false);
 
     [Fact]
-    [Trait("Tier", "Release")]
     public async Task Rolling_restart_under_load_fails_no_request_and_no_wait_for_a_decision()
     {
         using var waits = await DecisionWaits.StartAsync(balancer.NewClient(), Waits);
@@ -54,7 +53,6 @@ public sealed class BalancerTests(BalancedCluster shared, ITestOutputHelper outp
     }
 
     [Fact]
-    [Trait("Tier", "Release")]
     public async Task Wait_for_a_decision_survives_the_kill_of_its_node_with_one_reconnect()
     {
         using var http = new HttpClient(new SocketsHttpHandler()) { BaseAddress = balancer.Address, Timeout = Timeout.InfiniteTimeSpan };

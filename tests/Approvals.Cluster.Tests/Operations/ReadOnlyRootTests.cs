@@ -6,6 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Cluster.Tests.Operations;
 
 /// <summary>Runs the server as <c>docker run --read-only</c> does: under read-only bind mounts, with a volume for <c>data</c>.</summary>
+[Trait("Tier", "Release")]
 public sealed class ReadOnlyRootTests
 {
     private const string Warning = "nor the data folder is writable";
@@ -27,11 +28,9 @@ public sealed class ReadOnlyRootTests
     public Task Mail_and_a_large_export_work_after_500_requests_on_SQLite() => SendMailAndExportAsync("sqlite");
 
     [Fact]
-    [Trait("Tier", "Release")]
     public Task Mail_and_a_large_export_work_after_500_requests_on_PostgreSQL() => SendMailAndExportAsync("postgres");
 
     [Fact]
-    [Trait("Tier", "Release")]
     public async Task Server_and_doctor_report_that_no_folder_is_writable()
     {
         await using var site = await NodesOnDatabase.PostgresAsync();
@@ -45,7 +44,6 @@ public sealed class ReadOnlyRootTests
     }
 
     [Fact]
-    [Trait("Tier", "Release")]
     public async Task Maintenance_commands_work()
     {
         await using var site = NodesOnDatabase.Sqlite();

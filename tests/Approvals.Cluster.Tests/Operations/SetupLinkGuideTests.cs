@@ -6,6 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Cluster.Tests.Operations;
 
 /// <summary>The deployment guides filter the server's log for the setup link. These tests run each filter on a real log.</summary>
+[Trait("Tier", "Release")]
 public sealed partial class SetupLinkGuideTests : IDisposable
 {
     private static readonly string[] Guides =

@@ -9,6 +9,7 @@ namespace Approvals.Cluster.Tests.Regions;
 
 /// <summary>Many clients use two nodes that know nothing of each other. Only the database prevents contradictions between them.</summary>
 [Collection("Two regions")]
+[Trait("Tier", "Release")]
 public sealed class RegionsTests(TwoRegions shared, ITestOutputHelper output)
 {
     private const int Clients = 16;
@@ -22,17 +23,14 @@ public sealed class RegionsTests(TwoRegions shared, ITestOutputHelper output)
 
     // The numbers of operations with a weakened part are such that each planted fault shows dozens of times.
     [Fact]
-    [Trait("Tier", "Release")]
     public async Task Checker_finds_overwritten_votes_if_the_journal_has_no_version_check() =>
         (await RunAsync(500, Weakness.NoVersionCheck)).ShouldContain(breach => breach.Contains("the votes of the state are not those of the journal", StringComparison.Ordinal));
 
     [Fact]
-    [Trait("Tier", "Release")]
     public async Task Checker_finds_stale_answers_if_the_journal_does_not_confirm_them() =>
         (await RunAsync(2_000, Weakness.NoConfirmation)).ShouldContain(breach => breach.Contains("had been shown", StringComparison.Ordinal));
 
     [Fact]
-    [Trait("Tier", "Release")]
     public async Task Checker_finds_repeated_effects_if_commands_have_no_ids() =>
         (await RunAsync(1_000, Weakness.NoCommandIds)).ShouldContain(breach => breach.Contains("that was asked for 1 times", StringComparison.Ordinal));
 

@@ -7,6 +7,7 @@ using Npgsql;
 namespace Approvals.Cluster.Tests.Restoring;
 
 /// <summary>Runs each restore procedure of the manual. No rejection, revocation or use from after the backup opens a gate.</summary>
+[Trait("Tier", "Release")]
 public sealed class RestoreProcedureTests
 {
     private const string Backup = "backup.md";
@@ -15,7 +16,6 @@ public sealed class RestoreProcedureTests
     private static readonly Person Ci = Person.Of("ci", "requester");
 
     [Theory]
-    [Trait("Tier", "Release")]
     [InlineData("sqlite", true)]
     [InlineData("sqlite", false)]
     [InlineData("postgres", true)]
@@ -37,7 +37,6 @@ public sealed class RestoreProcedureTests
     }
 
     [Fact]
-    [Trait("Tier", "Release")]
     public async Task Nightly_backup_copies_the_configured_database()
     {
         await using var site = await Installation.CreateAsync("sqlite");
@@ -62,7 +61,6 @@ public sealed class RestoreProcedureTests
     }
 
     [Theory]
-    [Trait("Tier", "Release")]
     [InlineData("sqlite", 0)]
     [InlineData("postgres", 1)]
     public async Task Drill_contacts_nobody_and_leaves_the_running_server_alone(string provider, int block)
@@ -87,7 +85,6 @@ public sealed class RestoreProcedureTests
     }
 
     [Theory]
-    [Trait("Tier", "Release")]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Dump_without_a_carry_over_is_an_incomplete_restore_unless_the_nodes_were_stopped(bool wasRunning)
@@ -111,7 +108,6 @@ public sealed class RestoreProcedureTests
     }
 
     [Theory]
-    [Trait("Tier", "Release")]
     [InlineData("missing", "cannot be opened")]
     [InlineData("copy", "not in use after the backup")]
     [InlineData("older", "lacks changes that the backup has")]
@@ -137,7 +133,6 @@ public sealed class RestoreProcedureTests
     }
 
     [Theory]
-    [Trait("Tier", "Release")]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Point_in_time_recovery(bool hasPrevious)
@@ -161,11 +156,9 @@ public sealed class RestoreProcedureTests
 
     /// <summary>The deadline is over a minute after the recovery, so only the recorded restore can prevent the approval.</summary>
     [Fact]
-    [Trait("Tier", "Release")]
     public Task Deadline_after_a_recovery_with_a_node_left_up_rejects() => RecoverWithNodeUpAsync(timeoutMs: 100_000);
 
     [Theory]
-    [Trait("Tier", "Release")]
     [InlineData("sqlite")]
     [InlineData("postgres")]
     public async Task Restore_a_snapshot(string provider)
@@ -190,7 +183,6 @@ public sealed class RestoreProcedureTests
     }
 
     [Theory]
-    [Trait("Tier", "Release")]
     [InlineData("sqlite", true)]
     [InlineData("sqlite", false)]
     [InlineData("postgres", true)]
@@ -210,7 +202,6 @@ public sealed class RestoreProcedureTests
     }
 
     [Theory]
-    [Trait("Tier", "Release")]
     [InlineData("sqlite")]
     [InlineData("postgres")]
     public async Task Previous_release_keeps_approvals_expired_after_an_incomplete_restore(string provider)

@@ -12,6 +12,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 namespace Approvals.Host.Tests.Accounts;
 
 /// <summary>The checklist's steps from the Deploy template to a gated deployment.</summary>
+[Trait("Tier", "CI")]
 public sealed class GetStartedTests : IAsyncLifetime
 {
     /// <summary>The apostrophe needs quoting in a shell.</summary>

@@ -12,6 +12,7 @@ using static Approvals.Host.Tests.Accounts.LocalSite;
 namespace Approvals.Host.Tests.Accounts;
 
 [Collection(WithLocalSite.Name)]
+[Trait("Tier", "CI")]
 public sealed class InvitationTests(SharedLocalSite shared)
 {
     public static TheoryData<string> Databases => Providers;
@@ -50,7 +51,6 @@ public sealed class InvitationTests(SharedLocalSite shared)
     }
 
     [MatrixTheory(CiCases = 1)]
-    [Trait("Tier", "CI")]
     [MemberData(nameof(Databases))]
     public async Task Reset_ends_sessions_and_marks_votes_on_older_requests(string provider)
     {
@@ -74,7 +74,6 @@ public sealed class InvitationTests(SharedLocalSite shared)
     }
 
     [MatrixTheory(CiCases = 1)]
-    [Trait("Tier", "CI")]
     [MemberData(nameof(Databases))]
     public async Task Operator_cannot_invite_or_reset_into_a_name_of_an_SSO_or_SCIM_user(string provider)
     {
@@ -98,7 +97,6 @@ public sealed class InvitationTests(SharedLocalSite shared)
     }
 
     [MatrixTheory(CiCases = 1)]
-    [Trait("Tier", "CI")]
     [MemberData(nameof(Databases))]
     public async Task Account_merges_into_the_SSO_user_who_keeps_the_history_but_not_the_password_or_roles(string provider)
     {
@@ -120,7 +118,6 @@ public sealed class InvitationTests(SharedLocalSite shared)
     }
 
     [MatrixTheory]
-    [Trait("Tier", "CI")]
     [InlineData("sqlite")]
     [InlineData("postgres")]
     public async Task Setup_link_creates_one_operator_and_none_is_valid_afterward(string provider)
@@ -174,7 +171,6 @@ public sealed class InvitationTests(SharedLocalSite shared)
     }
 
     [Fact]
-    [Trait("Tier", "CI")]
     public async Task Disabled_local_accounts_accept_no_invitation_link_or_password()
     {
         await using var site = await StartAsync("sqlite", ("Auth:Local:Enabled", "false"));

@@ -7,6 +7,7 @@ namespace Approvals.Host.Tests.ChangeRequests;
 
 /// <summary>Request changes, Request again and the next request, without JavaScript.</summary>
 [Collection(WithBrowserTestHost.Name)]
+[Trait("Tier", "CI")]
 public sealed class ChangeRequestPageTests(SharedBrowserTestHost shared) : IAsyncLifetime
 {
     private const string Feedback = "Only the ticket is covered";

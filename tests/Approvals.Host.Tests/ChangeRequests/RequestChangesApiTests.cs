@@ -4,6 +4,7 @@ using Approvals.Host.Tests.Support.Services;
 namespace Approvals.Host.Tests.ChangeRequests;
 
 [Collection(WithTokenIssuingNodes.Name)]
+[Trait("Tier", "CI")]
 public sealed class RequestChangesApiTests(TokenIssuingNodes nodes)
 {
     private const string Amount = "/toolCall/arguments/amount";

@@ -126,6 +126,7 @@ public abstract class DeploymentFreezeTests(DeploymentServers servers) : IAsyncL
         return schedule;
     }
 
+    [Trait("Tier", "CI")]
     public sealed class OnPostgres(DeploymentServers.OnPostgres servers)
         : DeploymentFreezeTests(servers), IClassFixture<DeploymentServers.OnPostgres>;
 

@@ -12,6 +12,7 @@ namespace Approvals.Host.Tests.Deployments;
 
 /// <summary>Deployments in lists, statistics, exports and metrics.</summary>
 [Collection(TelemetryCollection.Name)]
+[Trait("Tier", "CI")]
 public abstract class DeploymentReportTests(DeploymentServers servers)
 {
     private const string Columns = "service,environment,concurrency,repository,commit,subject,link,reasonCode";

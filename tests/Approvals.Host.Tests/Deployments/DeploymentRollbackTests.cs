@@ -126,6 +126,7 @@ public abstract class DeploymentRollbackTests(DeploymentServers servers)
         (await servers.Two.GetAsync(Ann, $"/api/approvals/{id}/vote-warning")).Expect(200).Json.GetProperty("notices").GetRawText();
 
     [Collection(WithPostgresDeployments.Name)]
+    [Trait("Tier", "CI")]
     public sealed class OnPostgres(DeploymentServers.OnPostgres servers) : DeploymentRollbackTests(servers);
 
     [Collection(WithSqliteDeployments.Name)]

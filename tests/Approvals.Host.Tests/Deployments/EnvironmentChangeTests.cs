@@ -9,6 +9,7 @@ using static Approvals.Host.Tests.Deployments.DeploymentServers;
 namespace Approvals.Host.Tests.Deployments;
 
 /// <summary>A policy with another environment starts its requests in other groups, which know nothing about its earlier requests.</summary>
+[Trait("Tier", "CI")]
 public abstract class EnvironmentChangeTests(EnvironmentChangeTests.Server server)
 {
     private static readonly User Ci = User.Of("ci@company.com", ["requester"]);

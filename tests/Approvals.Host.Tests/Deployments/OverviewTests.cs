@@ -186,6 +186,7 @@ public abstract class OverviewTests(DeploymentServers servers)
     }
 
     [Fact]
+    [Trait("Tier", "CI")]
     public async Task Requests_of_one_run_count_once_and_only_50_runs_are_listed()
     {
         for (var commit = 1; commit <= 50; commit++)
@@ -392,6 +393,7 @@ public abstract class OverviewTests(DeploymentServers servers)
         (await servers.Two.GetAsync(reader, $"/deployments?service={shop.Service}")).Expect(200).Text;
 
     [Collection(WithPostgresDeployments.Name)]
+    [Trait("Tier", "CI")]
     public sealed class OnPostgres(DeploymentServers.OnPostgres servers) : OverviewTests(servers);
 
     [Collection(WithSqliteDeployments.Name)]

@@ -220,6 +220,7 @@ public abstract class PromotionTests(DeploymentServers servers)
         .ShouldBe($"Commit {Support.Sources.IdOf(commit)[..7]} of {shop.Service} {finding}. {Rule}");
 
     [Collection(WithPostgresDeployments.Name)]
+    [Trait("Tier", "CI")]
     public sealed class OnPostgres(DeploymentServers.OnPostgres servers) : PromotionTests(servers);
 
     [Collection(WithSqliteDeployments.Name)]

@@ -8,6 +8,7 @@ using static Approvals.Host.Tests.Deployments.DeploymentServers;
 namespace Approvals.Host.Tests.Deployments;
 
 /// <summary>Pipelines give every request the same title, so each place also names the service and the change.</summary>
+[Trait("Tier", "CI")]
 public sealed class RequestNameTests(DeploymentServers.OnSqlite servers) : IClassFixture<DeploymentServers.OnSqlite>
 {
     private readonly ServiceDeployments shop = new(servers);

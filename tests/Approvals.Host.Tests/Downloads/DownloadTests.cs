@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Approvals.Host.Tests.Downloads;
 
 /// <summary>The CLI files that a server hands out, and the install script. Small scripts stand in for the binaries.</summary>
+[Trait("Tier", "CI")]
 public sealed class DownloadTests : IClassFixture<DownloadTests.Server>, IDisposable
 {
     private const string Installed = ".local/bin/approvals";

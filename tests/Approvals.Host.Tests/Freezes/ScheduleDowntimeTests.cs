@@ -6,6 +6,7 @@ using Microsoft.Data.Sqlite;
 
 namespace Approvals.Host.Tests.Freezes;
 
+[Trait("Tier", "CI")]
 public sealed class ScheduleDowntimeTests : IDisposable
 {
     private static readonly User Root = User.Of("root@company.com", ["operator"]);

@@ -6,6 +6,7 @@ namespace Approvals.Host.Tests.GitHub;
 
 /// <summary>Deployments at GitHub wait for people, whatever gets lost on the way.</summary>
 [Collection(WithGitHubSite.Name)]
+[Trait("Tier", "CI")]
 public sealed class DeploymentTests(GitHubSite site) : DeploymentScenario(site)
 {
     [Fact]
@@ -221,7 +222,6 @@ public sealed class DeploymentTests(GitHubSite site) : DeploymentScenario(site)
     }
 
     [Fact]
-    [Trait("Tier", "CI")]
     public async Task Decision_arrives_after_expired_tokens_rate_limits_and_an_outage()
     {
         var run = GitHub.Run(repository, commit);

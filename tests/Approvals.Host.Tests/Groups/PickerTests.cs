@@ -7,6 +7,7 @@ using Approvals.Web.PolicyEditor;
 namespace Approvals.Host.Tests.Groups;
 
 /// <summary>The suggestions and warnings of pickers, and the full names on pages, without JavaScript.</summary>
+[Trait("Tier", "CI")]
 public sealed class PickerTests(PickerSite team) : IClassFixture<PickerSite>
 {
     [Theory]

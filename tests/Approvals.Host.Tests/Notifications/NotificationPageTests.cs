@@ -7,6 +7,7 @@ namespace Approvals.Host.Tests.Notifications;
 
 /// <summary>What the list of notifications says, and what counts as read.</summary>
 [Collection(WithBrowserTestHost.Name)]
+[Trait("Tier", "CI")]
 public sealed class NotificationPageTests(SharedBrowserTestHost shared)
 {
     private readonly BrowserTestHost site = shared.Site;

@@ -6,7 +6,7 @@ using Npgsql;
 
 namespace Approvals.Host.Tests.Operations;
 
-[Trait("Tier", "CI")]
+[Trait("Tier", "Release")]
 public sealed class PostgresAuditCommandTests : AuditCommandTests
 {
     /// <summary>Every test has a copy, because the schema and the approvals with their connections cost more than most of the tests.</summary>

@@ -15,6 +15,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Approvals.Host.Tests.Operations;
 
+[Trait("Tier", "CI")]
 public sealed class WarmUpTests
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
@@ -66,7 +67,6 @@ public sealed class WarmUpTests
     }
 
     [Theory]
-    [Trait("Tier", "CI")]
     [InlineData("RateLimits:PermitsPerMinute", "1")]
     [InlineData("AllowedHosts", "approvals.example.com")]
     [InlineData("PublicUrl", "https://approvals.example.com/")]

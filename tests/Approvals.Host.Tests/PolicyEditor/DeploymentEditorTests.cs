@@ -4,6 +4,7 @@ namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>Environments and automatic approval in the policy editor.</summary>
 [Collection(WithBrowserTestHost.Name)]
+[Trait("Tier", "CI")]
 public sealed class DeploymentEditorTests(SharedBrowserTestHost shared)
 {
     private const string Question = "Where does it deploy?";

@@ -4,6 +4,7 @@ using Approvals.Host.Tests.Support.Browsers;
 namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>The Expense template in a team that has one finance person and no managers.</summary>
+[Trait("Tier", "CI")]
 public sealed class ExpenseTemplateTests
 {
     private const string Editor = "/new-policy";

@@ -5,6 +5,7 @@ namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>The JSON view of the policy editor accepts what a JSON policy file can contain.</summary>
 [Collection(WithBrowserTestHost.Name)]
+[Trait("Tier", "CI")]
 public sealed partial class PastedPolicyTests(SharedBrowserTestHost shared)
 {
     private static readonly string Repository = Path.Combine(AppContext.BaseDirectory, "../../../../..");

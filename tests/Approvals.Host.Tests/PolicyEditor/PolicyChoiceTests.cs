@@ -6,6 +6,7 @@ using Approvals.Host.Tests.Support.Browsers;
 namespace Approvals.Host.Tests.PolicyEditor;
 
 /// <summary>The editor's review and <c>doctor</c> name the same requesters who can choose between policies.</summary>
+[Trait("Tier", "CI")]
 public sealed class PolicyChoiceTests
 {
     private const string Choice = "can choose between the policies deploy and starter";

@@ -5,6 +5,7 @@ namespace Approvals.Host.Tests.Reporting;
 
 /// <summary>Pages, lists, notices and exports agree on the attempts of an action.</summary>
 [Collection(WithSqliteServices.Name)]
+[Trait("Tier", "CI")]
 public sealed class AttemptPageTests(SqliteServices services)
 {
     private const string Revoke = "Revoke approval";

@@ -5,6 +5,7 @@ namespace Approvals.Host.Tests.Requests;
 
 /// <summary>Follows the values of a form from the requester to the approver and the export.</summary>
 [Collection(WithBrowserTestHost.Name)]
+[Trait("Tier", "CI")]
 public sealed class RequestFormTests(SharedBrowserTestHost shared)
 {
     private const string Address = "/approvals/new";

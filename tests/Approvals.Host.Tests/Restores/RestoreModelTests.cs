@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 namespace Approvals.Host.Tests.Restores;
 
 /// <summary>Mixes work, backups and restores at random. Each start needs its own vote, whichever database is put in place.</summary>
-[Trait("Tier", "CI")]
+[Trait("Tier", "Release")]
 public sealed class RestoreModelTests(ITestOutputHelper output)
 {
     private static readonly string Root = LocalSite.Operator;

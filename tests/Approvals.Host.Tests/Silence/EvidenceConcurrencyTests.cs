@@ -11,6 +11,7 @@ namespace Approvals.Host.Tests.Silence;
 
 /// <summary>A deadline sends its queries together, and only a limited number of deadlines do so at once.</summary>
 /// <remarks>The class has its own server, because a local group changes which queries a deadline sends.</remarks>
+[Trait("Tier", "CI")]
 public sealed class EvidenceConcurrencyTests(SharedLocalSite shared) : IClassFixture<SharedLocalSite>
 {
     private const int Limit = SilenceEvidenceReader.MaxConcurrentDeadlines;

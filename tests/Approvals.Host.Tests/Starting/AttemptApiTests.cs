@@ -5,6 +5,7 @@ namespace Approvals.Host.Tests.Starting;
 
 /// <summary>Attempts, starts without a claim, and nested gates. Starts and results use different nodes.</summary>
 [Collection(WithTokenIssuingNodes.Name)]
+[Trait("Tier", "CI")]
 public sealed class AttemptApiTests(TokenIssuingNodes nodes)
 {
     private static readonly User Root = User.Of("root@company.com", ["operator"]);

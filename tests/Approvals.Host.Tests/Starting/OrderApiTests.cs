@@ -7,6 +7,7 @@ namespace Approvals.Host.Tests.Starting;
 
 /// <summary>The two requesters use different nodes, so that an answer from an outdated group fails a test.</summary>
 [Collection(WithTokenIssuingNodes.Name)]
+[Trait("Tier", "CI")]
 public sealed class OrderApiTests(TokenIssuingNodes nodes) : IAsyncLifetime
 {
     private static readonly User Root = User.Of("root@company.com", ["operator"]);

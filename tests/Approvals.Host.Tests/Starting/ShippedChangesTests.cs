@@ -6,6 +6,7 @@ namespace Approvals.Host.Tests.Starting;
 
 /// <summary>The server chooses the comparison to show. The CLI's tests check the comparisons themselves against Git.</summary>
 [Collection(WithTokenIssuingNodes.Name)]
+[Trait("Tier", "CI")]
 public sealed class ShippedChangesTests(TokenIssuingNodes nodes)
 {
     private static readonly User Root = User.Of("root@company.com", ["operator"]);

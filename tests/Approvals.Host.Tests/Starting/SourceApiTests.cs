@@ -6,6 +6,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.Starting;
 
 [Collection(WithTokenIssuingNodes.Name)]
+[Trait("Tier", "CI")]
 public sealed class SourceApiTests(TokenIssuingNodes nodes)
 {
     private static readonly User Root = User.Of("root@company.com", ["operator"]);

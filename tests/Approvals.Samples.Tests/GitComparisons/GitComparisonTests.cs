@@ -6,6 +6,7 @@ namespace Approvals.Samples.Tests.GitComparisons;
 
 /// <summary>On random commit graphs, the gate of each language sends exactly what Git answers.</summary>
 [Collection(LiveServiceCollection.Name)]
+[Trait("Tier", "Release")]
 public sealed class GitComparisonTests(LiveService service)
 {
     // Each program asks once for each deployment in a file. The server refuses every request after it has recorded it.
@@ -56,7 +57,6 @@ public sealed class GitComparisonTests(LiveService service)
         """;
 
     [Fact]
-    [Trait("Tier", "CI")]
     public async Task Every_client_sends_the_relations_counts_and_commits_that_Git_reports()
     {
         await TypeScriptPackage.BuiltAsync();

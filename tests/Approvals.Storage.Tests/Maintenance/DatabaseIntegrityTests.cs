@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Approvals.Storage.Tests.Maintenance;
 
+[Trait("Tier", "CI")]
 public sealed class DatabaseIntegrityTests
 {
     [Fact]

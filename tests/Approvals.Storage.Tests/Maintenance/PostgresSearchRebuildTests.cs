@@ -3,7 +3,7 @@ using Approvals.Storage.Tests.Support;
 
 namespace Approvals.Storage.Tests.Maintenance;
 
-[Trait("Tier", "CI")]
+[Trait("Tier", "Release")]
 public sealed class PostgresSearchRebuildTests : SearchRebuildContract
 {
     protected override string ForgetWordSql => "UPDATE approval_search SET words = ts_delete(words, 'zebra')";

@@ -2,6 +2,7 @@ using Approvals.Storage.Tests.Support;
 
 namespace Approvals.Storage.Tests.Maintenance;
 
+[Trait("Tier", "CI")]
 public sealed class SqliteStateRebuildTests : StateRebuildContract
 {
     protected override Task<Database> NewDatabaseAsync() => SqliteFile.WithSchemaAsync();

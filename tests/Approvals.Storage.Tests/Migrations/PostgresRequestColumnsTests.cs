@@ -9,6 +9,7 @@ using Npgsql;
 
 namespace Approvals.Storage.Tests.Migrations;
 
+[Trait("Tier", "CI")]
 public sealed class PostgresRequestColumnsTests : RequestColumnsContract
 {
     private string ConnectionString => ((PostgresDatabaseOf)Database).ConnectionString + ";Pooling=false";

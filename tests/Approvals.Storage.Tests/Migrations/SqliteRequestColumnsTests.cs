@@ -2,6 +2,7 @@ using Approvals.Storage.Tests.Support;
 
 namespace Approvals.Storage.Tests.Migrations;
 
+[Trait("Tier", "CI")]
 public sealed class SqliteRequestColumnsTests : RequestColumnsContract
 {
     protected override string ObjectsSql =>

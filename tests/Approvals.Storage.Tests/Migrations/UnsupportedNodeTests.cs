@@ -10,6 +10,7 @@ using Microsoft.Extensions.Time.Testing;
 namespace Approvals.Storage.Tests.Migrations;
 
 /// <summary>Only the previous release runs beside this one.</summary>
+[Trait("Tier", "CI")]
 public sealed class UnsupportedNodeTests : JournalContract
 {
     private const string Heartbeat = "UPDATE cluster_nodes SET heartbeat_at = clock_timestamp()";

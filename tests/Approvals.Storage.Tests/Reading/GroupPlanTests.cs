@@ -7,6 +7,7 @@ using Npgsql;
 namespace Approvals.Storage.Tests.Reading;
 
 /// <summary>The requests of a concurrency group are found by their index, however long the history is.</summary>
+[Trait("Tier", "CI")]
 public sealed class GroupPlanTests
 {
     /// <summary>20,000 requests in ten groups. One of a hundred is pending.</summary>

@@ -10,7 +10,7 @@ using Xunit.Abstractions;
 namespace Approvals.Storage.Tests.Reading;
 
 /// <summary>Ten times as many automatic approvals cost a list at most twice the work. <c>bench/growth.py</c> uses larger sizes.</summary>
-[Trait("Tier", "CI")]
+[Trait("Tier", "Release")]
 public sealed class GrowthTests(ITestOutputHelper output)
 {
     private const int Limit = 20;

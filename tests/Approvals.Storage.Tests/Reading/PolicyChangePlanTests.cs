@@ -6,6 +6,7 @@ using Microsoft.Data.Sqlite;
 namespace Approvals.Storage.Tests.Reading;
 
 /// <summary>On SQLite, a change of a policy does not read the history of other policies.</summary>
+[Trait("Tier", "CI")]
 public sealed class PolicyChangePlanTests
 {
     [Fact]

@@ -6,6 +6,7 @@ using Microsoft.Data.Sqlite;
 namespace Approvals.Storage.Tests.Reading;
 
 /// <summary>SQLite plans without statistics, so for each order there must be one index that is clearly the best.</summary>
+[Trait("Tier", "CI")]
 public sealed class SqliteInboxPlanTests
 {
     [Theory]

@@ -5,7 +5,7 @@ using Approvals.Storage.Tests.Support;
 namespace Approvals.Storage.Tests.Reading;
 
 /// <summary>Ten times as many automatic approvals cost statistics that do not include them at most twice the work.</summary>
-[Trait("Tier", "CI")]
+[Trait("Tier", "Release")]
 public sealed class StatisticsGrowthTests
 {
     private static readonly Dictionary<string, StatisticsFilter> Filters = new(StringComparer.Ordinal)

@@ -7,6 +7,7 @@ using Npgsql;
 namespace Approvals.Storage.Tests.Reading;
 
 /// <summary>The requests that a new one replaces are found by their index, however many the requester has.</summary>
+[Trait("Tier", "CI")]
 public sealed class SupersededPlanTests
 {
     /// <summary>A requester with 20,000 requests. Half of them have one of ten concurrencies, and one of a hundred is pending.</summary>

@@ -6,6 +6,7 @@ using static Microsoft.Playwright.Assertions;
 namespace Approvals.Ui.Tests.Passkeys;
 
 /// <summary>Uses passkeys in Chromium. Every challenge comes from the second node, and its answer goes to the first node.</summary>
+[Trait("Tier", "Release")]
 public sealed class PasskeyTests(PasskeyTests.ProductionSite site) : IClassFixture<PasskeyTests.ProductionSite>
 {
     private const string Password = "walnut ferry lantern";
