@@ -43,7 +43,7 @@ public sealed partial class StoredFormatTests : IDisposable
         Directory.Delete(directory, recursive: true);
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 7)]
     [InlineData(10, "sqlite")]
     [InlineData(10, "postgres")]
     [InlineData(9, "sqlite")]

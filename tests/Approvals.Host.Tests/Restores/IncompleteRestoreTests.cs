@@ -69,7 +69,7 @@ public sealed class IncompleteRestoreTests : IDisposable
         await ExportCheck.RunAsync(server.Site.Host.Url);
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Sessions_and_links_expire(string provider)
     {
@@ -88,7 +88,7 @@ public sealed class IncompleteRestoreTests : IDisposable
         (await LocalSite.SignInAsync(browser, "eve@example.com", LocalSite.Password)).Status.ShouldBe(303);
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Lost_freeze_is_reported(string provider)
     {
@@ -144,7 +144,7 @@ public sealed class IncompleteRestoreTests : IDisposable
             .ShouldAllBe(text => JsonElement.Parse(text, default).GetProperty("data").GetProperty("status").GetString() == "cancelled");
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Server_log_has_every_restriction_and_no_free_text(string provider)
     {

@@ -25,7 +25,7 @@ public sealed class LiveCommitTests
         (await TryDeployAsync(server, Sources.Compared(4, 3))).ShouldBe("deployed");
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Incomplete_restore_marks_the_live_run_until_a_rollback_or_a_new_commit_is_deployed(string provider)
     {

@@ -10,7 +10,7 @@ public sealed class LostRunTests
     private static readonly string Root = LocalSite.Operator;
     private static readonly string Ann = Tokens.Create("ann", ["approver"], []);
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Restore_names_a_lost_run_and_no_page_links_to_it(string provider)
     {

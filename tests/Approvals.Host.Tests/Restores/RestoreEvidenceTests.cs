@@ -114,7 +114,7 @@ public sealed class RestoreEvidenceTests
         (await server.RestoreOnceAsync(backup)).ShouldContain("is itself a backup");
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Newest_version_of_each_policy_applies(string provider)
     {

@@ -10,7 +10,7 @@ public sealed class RestoreReportTests
     private static readonly string Root = LocalSite.Operator;
     private static readonly string Ann = Tokens.Create("ann", ["approver"], []);
 
-    [Theory]
+    [MatrixTheory(CiCases = 1)]
     [InlineData("sqlite", true)]
     [InlineData("sqlite", false)]
     [InlineData("postgres", true)]
@@ -33,7 +33,7 @@ public sealed class RestoreReportTests
         lines.Where(line => line.Contains("freeze.lifted", StringComparison.Ordinal)).ShouldHaveSingleItem().ShouldContain(freeze);
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Start_without_a_time_is_carried_over_from_an_older_version(string provider)
     {

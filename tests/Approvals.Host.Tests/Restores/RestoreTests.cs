@@ -22,7 +22,7 @@ public sealed class RestoreTests
         from provider in (string[])["sqlite", "postgres"]
         select new object[] { format, provider };
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Random_history_keeps_its_restrictions(string provider)
     {
@@ -53,7 +53,7 @@ public sealed class RestoreTests
         }
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Random_history_approves_nothing_after_an_incomplete_restore(string provider)
     {
@@ -154,7 +154,7 @@ public sealed class RestoreTests
             .ShouldHaveSingleItem().GetProperty("subject").GetString().ShouldBe("group:blue");
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Restore_is_logged_and_a_used_administration_approval_stays_used(string provider)
     {
@@ -218,7 +218,7 @@ public sealed class RestoreTests
         output.ShouldMatch($@"cannot run twice:\s+{announced[^36..]}");
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Lost_attempts_return_and_a_lost_replay_keeps_the_order(string provider)
     {

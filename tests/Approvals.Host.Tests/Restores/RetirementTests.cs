@@ -40,7 +40,7 @@ public sealed class RetirementTests
             .GetProperty("after").GetProperty("successor").GetString().ShouldBe(answer);
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Approval_starts_after_the_real_move_but_not_on_the_trial_copy(string provider)
     {
@@ -104,7 +104,7 @@ public sealed class RetirementTests
         output.ShouldNotContain(server.Database);
     }
 
-    [Theory]
+    [MatrixTheory(CiCases = 1)]
     [InlineData("sqlite", "db restore")]
     [InlineData("postgres", "db carry-over --from")]
     public async Task Restrictions_of_a_used_successor_can_be_kept_after_the_answer(string provider, string command)
@@ -147,7 +147,7 @@ public sealed class RetirementTests
         (await server.RestoreOnceAsync(backup)).ShouldContain("was not in use after the backup");
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Commands_can_read_a_retired_database_but_cannot_change_or_copy_it(string provider)
     {
@@ -172,7 +172,7 @@ public sealed class RetirementTests
         (await server.TryRunAsync("db", "reactivate")).Code.ShouldBe(2);
     }
 
-    [MatrixTheory]
+    [MatrixTheory(CiCases = 1)]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Retired_database_continues_a_backup_only_after_it_is_reactivated(string provider)
     {
