@@ -9,10 +9,6 @@ selection='' selected_projects=. selected_filter=''
 # A shell that is connected to a server must not pass that server on to the clients under test.
 unset APPROVALS_URL APPROVALS_TOKEN APPROVALS_TOKEN_FILE
 
-# Test processes live for seconds, so they skip the work that pays off only later: instrumented recompilation, W^X memory, and returning memory to the system.
-export DOTNET_TC_CallCountThreshold=200 DOTNET_TieredPGO=0 DOTNET_EnableWriteXorExecute=0
-export GLIBC_TUNABLES=glibc.malloc.hugetlb=1 MALLOC_ARENA_MAX=2 MALLOC_TOP_PAD_=4194304 DOTNET_GCRetainVM=1 DOTNET_gcConcurrent=0
-
 # Prints the names of the test projects in which a source file matches the regular expression.
 projects_with() {
   grep -rlE --include='*.cs' --exclude-dir={bin,obj} -- "$1" tests/*.Tests | sed -E 's#^tests/Approvals\.([^/]+)\.Tests/.*#\1#' | sort -u \

@@ -7,6 +7,11 @@ if [ "$(id -u)" = 0 ]; then debian=/var/cache/approvals/debian; else debian="$ca
 export PATH="$PATH:$debian/usr/bin"
 export LD_LIBRARY_PATH="${LD_LIBRARY_PATH:+$LD_LIBRARY_PATH:}$debian/usr/lib/$HOSTTYPE-linux-gnu:$debian/lib/$HOSTTYPE-linux-gnu"
 
+# These processes live for minutes at most, so they skip the work that pays off only later:
+# instrumented recompilation, W^X memory, and returning memory to the system.
+export DOTNET_TC_CallCountThreshold=200 DOTNET_TieredPGO=0 DOTNET_EnableWriteXorExecute=0
+export GLIBC_TUNABLES=glibc.malloc.hugetlb=1 MALLOC_ARENA_MAX=2 MALLOC_TOP_PAD_=4194304 DOTNET_GCRetainVM=1 DOTNET_gcConcurrent=0
+
 # Unpacks Debian packages, and those of their dependencies that are not installed, into the cache folder.
 unpack_packages() {
   command -v apt-get >/dev/null || { echo "Install these programs first: $*" >&2; return 1; }
