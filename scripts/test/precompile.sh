@@ -2,6 +2,7 @@
 # Sourced by ./test. Compiles the assemblies of the server and the CLI with ReadyToRun, so that each test process, server and command
 # does not compile the same methods again. The results are cached by content, so a library is compiled once on each machine.
 compiled_assemblies="${cache:?}/ready-to-run"
+crossgen_path=tests/Approvals.Testing/obj/crossgen2.txt
 
 # Prints the assemblies of both programs, each name once, except those that the server's release files do not compile either.
 assemblies_to_compile() {
@@ -10,42 +11,38 @@ assemblies_to_compile() {
   printf '%s\n' src/Approvals.{Host,Cli}/bin/Release/net11.0/*.dll | grep -vF "$excluded" | awk -F/ '!seen[$NF]++'
 }
 
-# compile_assemblies FOLDER ASSEMBLY...
-compile_assemblies() {
-  local output=$1 references
-  shift
-  mapfile -t references < <(dotnet --list-runtimes | sed -nE 's/^(\S+) (11\.\S+) \[(.*)\]$/\1 \3\/\2/p' | tac | sort -suk1,1 | cut -d' ' -f2-)
-  references+=(src/Approvals.{Host,Cli}/bin/Release/net11.0)
-  references=("${references[@]/%//*.dll}")
-  "$(cat tests/Approvals.Testing/obj/crossgen2.txt)" "$@" --out "$output" --optimize "${references[@]/#/--reference=}"
+# Prints the folders of the newest .NET 11 runtimes, and of the programs' own libraries.
+reference_folders() {
+  dotnet --list-runtimes | sed -nE 's/^(\S+) (11\.\S+) \[(.*)\]$/\1 \3\/\2/p' | tac | sort -suk1,1 | cut -d' ' -f2-
+  printf '%s\n' src/Approvals.{Host,Cli}/bin/Release/net11.0
+}
+
+# compile_assembly ASSEMBLY OUTPUT OPTION...: also removes the results for earlier contents of the assembly.
+compile_assembly() {
+  local assembly=$1 output=$2
+  shift 2
+  rm -rf "${output%/*}"
+  mkdir -p "${output%/*}"
+  "$(cat "$crossgen_path")" "$assembly" --out "${output%/*}/${assembly##*/}" --optimize "$@" >>"${results:?}/ready-to-run.log"
+  mv "${output%/*}/${assembly##*/}" "$output"
 }
 
 # Replaces the assemblies in every build folder. The next build restores them.
 precompile() {
-  local assembly name copy checksum work missing=()
+  local assembly copy checksum references
   local -A cached
   step "ReadyToRun"
-  while read -r assembly; do
-    checksum=$(cat "$assembly" tests/Approvals.Testing/obj/crossgen2.txt | cksum | tr ' ' -)
+  mapfile -t references < <(reference_folders | sed 's#.*#--reference=&/*.dll#')
+  for assembly in $(assemblies_to_compile); do
+    checksum=$(cat "$assembly" "$crossgen_path" | cksum | tr ' ' -)
     cached[$assembly]="$compiled_assemblies/${assembly##*/}/$checksum"
-    [ -e "${cached[$assembly]}" ] || missing+=("$assembly")
-  done < <(assemblies_to_compile)
+    [ ! -e "${cached[$assembly]}" ] || continue
+    while [ "$(jobs -rp | wc -l)" -ge 2 ]; do wait -n || true; done
+    compile_assembly "$assembly" "${cached[$assembly]}" "${references[@]}" &
+  done
+  wait
 
-  if [ "${#missing[@]}" != 0 ]; then
-    mkdir -p "$compiled_assemblies"
-    work=$(mktemp -d "$compiled_assemblies/new.XXXXXX")
-    # With a single input, the compiler would take the output for a file.
-    if [ "${#missing[@]}" = 1 ]; then name="$work/${missing[0]##*/}"; else name=$work; fi
-    compile_assemblies "$name" "${missing[@]}" >"${results:?}/ready-to-run.log"
-    for assembly in "${missing[@]}"; do
-      name=${assembly##*/}
-      rm -rf "${compiled_assemblies:?}/$name"
-      mkdir "$compiled_assemblies/$name"
-      mv "$work/$name" "${cached[$assembly]}"
-    done
-    rm -r "$work"
-  fi
-
+  # If a compilation has failed, its result is missing, and the copy fails.
   for assembly in "${!cached[@]}"; do
     for copy in {tests/*.Tests,samples/*,src/Approvals.Cli}/bin/Release/net11.0/"${assembly##*/}"; do
       # A project can use another version of a library.
