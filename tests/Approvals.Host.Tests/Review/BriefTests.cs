@@ -87,10 +87,14 @@ public sealed partial class BriefTests(SharedBrowserTestHost shared)
     public async Task Highlights_and_link_are_answered_and_checked()
     {
         using var ci = await site.SignedInAsync("ci-brief@company.com", "requester");
-        var asked = (await ci.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Pay", context = new { amount = 5 }, highlights = new[] { new { path = "/amount" } }, link = "https://ci.example.com/1" })).Json;
+        // Without approvers, the requests would be in the inbox of every other test on this server.
+        string[] approvers = ["user:ann-pay@company.com"];
+        var highlights = new[] { new { path = "/amount" } };
+        var body = new { title = "Pay", approvers, context = new { amount = 5 }, highlights, link = "https://ci.example.com/1" };
+        var asked = (await ci.CallAsync(HttpMethod.Post, "/api/approvals", body)).Json;
         asked.GetProperty("highlights").GetRawText().ShouldBe("""[{"path":"/amount","before":null,"after":null,"label":null,"kind":"text","currency":null}]""");
         asked.GetProperty("link").GetString().ShouldBe("https://ci.example.com/1");
-        var plain = (await ci.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Pay" })).Json;
+        var plain = (await ci.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Pay", approvers })).Json;
         (plain.GetProperty("highlights").GetArrayLength(), plain.GetProperty("link").ValueKind).ShouldBe((0, System.Text.Json.JsonValueKind.Null));
         var wrong = await ci.CallAsync(HttpMethod.Post, "/api/approvals", new { title = "Pay", highlights = new[] { new { path = "/amount" } }, link = "ftp://example.com" });
         wrong.Status.ShouldBe(400);
