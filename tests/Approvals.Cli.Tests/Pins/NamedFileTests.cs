@@ -1,5 +1,6 @@
 using Approvals.Cli.Tests.Running;
 using Approvals.Cli.Tests.Support;
+using Approvals.Testing;
 using static Approvals.Cli.Tests.Running.RunScripts;
 
 namespace Approvals.Cli.Tests.Pins;
@@ -22,7 +23,7 @@ public sealed class NamedFileTests(RealService service) : IClassFixture<RealServ
 
     public void Dispose() => scripts.Dispose();
 
-    [Theory]
+    [MatrixTheory(CiCases = 4)]
     [InlineData("true out/model.pt", "out/model.pt")]
     [InlineData("true apply -var-file=out/auth.tfvars", "out/auth.tfvars")]
     [InlineData("true --tokens out/tokens.txt", "out/tokens.txt")]
@@ -45,7 +46,7 @@ public sealed class NamedFileTests(RealService service) : IClassFixture<RealServ
         run.Error.ShouldMatch($"was created: {file}.\n.*--no-pin");
     }
 
-    [Theory]
+    [MatrixTheory(CiCases = 4)]
     [InlineData(Database, "-- true app.data", "echo >> app.data; touch app.data-wal", 0)]
     [InlineData(Database, "-- true -database sqlite:///app.data", "echo >> app.data", 0)]
     [InlineData(Database, "--pin app.data -- true app.data", "echo >> app.data", 14)]
@@ -79,7 +80,7 @@ public sealed class NamedFileTests(RealService service) : IClassFixture<RealServ
         (await scripts.Ann.GetAsync($"{id}/content")).ToJsonString().ShouldMatch($"{reason}.*It is not pinned");
     }
 
-    [Theory]
+    [MatrixTheory(CiCases = 2)]
     [InlineData("-- true k8s", "true", 0)]
     [InlineData("--pin out -- true out/model.pt", "true", 0)]
     [InlineData("--pin out -- true out/model.pt", "echo 2 > out/model.pt", 1)]

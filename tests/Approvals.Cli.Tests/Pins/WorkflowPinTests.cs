@@ -359,7 +359,7 @@ public sealed class WorkflowPinTests(RealService service) : IClassFixture<RealSe
         changed.Error.ShouldNotContain("deploy: started");
     }
 
-    [Theory]
+    [MatrixTheory(CiCases = 2)]
     [InlineData("true", "echo deployed", 1)]
     [InlineData("true", "echo $PIN", 2)]
     [InlineData("echo PIN=4711 > .env", "echo deployed", 2)]

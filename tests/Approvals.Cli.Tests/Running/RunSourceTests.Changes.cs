@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Approvals.Testing;
 
 namespace Approvals.Cli.Tests.Running;
 
@@ -16,7 +17,7 @@ public sealed partial class RunSourceTests
         {{{GitHistory.Start}}}
         """;
 
-    [Theory]
+    [MatrixTheory(CiCases = 4)]
     [InlineData("many 400; deploy; git checkout -q HEAD~400; commit hotfix", "diverged", 1, 400, "lacks-live-commits")]
     [InlineData($"{Hotfix}commit a; git merge -q --no-edit fix", "ahead", 1, 0, null)]
     [InlineData($"{Hotfix}commit a; git cherry-pick fix > ../picked", "diverged", 1, 0, null)]

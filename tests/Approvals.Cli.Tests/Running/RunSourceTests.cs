@@ -50,7 +50,7 @@ public sealed partial class RunSourceTests(RealService service) : IClassFixture<
         SubjectsOf(await scripts.Ann.GetAsync(id)).ShouldBe([null, null]);
     }
 
-    [Theory]
+    [MatrixTheory(CiCases = 2)]
     [InlineData("true", "", false)]
     [InlineData("rm -rf .git", "--concurrency outside", false)]
     [InlineData("chown -R nobody .", "--concurrency owner --no-pin .", false)]

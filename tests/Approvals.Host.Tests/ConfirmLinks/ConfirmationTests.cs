@@ -21,7 +21,7 @@ public sealed class ConfirmationTests(ConfirmationTests.Services services) : ICl
     private readonly Service open = services.Open;
 
     [Fact]
-    [Trait("Tier", "CI")]
+    [Trait("Tier", "Release")]
     public async Task Confirm_link_opened_1000_times_by_link_scanners_decides_nothing()
     {
         var approval = await AskAsync(strict);

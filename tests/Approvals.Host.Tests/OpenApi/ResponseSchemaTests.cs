@@ -48,6 +48,7 @@ public sealed class ResponseSchemaTests(SqliteServices services) : IClassFixture
 
     /// <summary>So does PostgreSQL when it restarts or limits the time of idle sessions, and the caller must not notice.</summary>
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task Every_operation_succeeds_right_after_PostgreSQL_has_ended_all_sessions()
     {
         var database = await PreparedDatabase.OnPostgresAsync();

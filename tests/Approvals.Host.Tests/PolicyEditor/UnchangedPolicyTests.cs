@@ -22,6 +22,7 @@ public sealed class UnchangedPolicyTests(SharedBrowserTestHost server) : IClassF
         Directory.GetFiles(Path.Combine(AppContext.BaseDirectory, "../../../../../samples/policies"), "*.json").Select(File.ReadAllText));
 
     [Fact]
+    [Trait("Tier", "Release")]
     public Task Both_values_of_every_field_are_kept() => ShouldKeepAsync(
         PolicyExamples.Fields.Select(PolicyExamples.For)
             .SelectMany(example => new[] { example.Before, example.After })

@@ -215,6 +215,7 @@ public sealed class RedeemTests(TokenIssuingNodes nodes)
     }
 
     [Fact]
+    [Trait("Tier", "Release")]
     public async Task No_token_is_issued_after_a_revocation_was_acknowledged()
     {
         await Policies.PutAsync(nodes.One.Services, "race", Document);

@@ -23,6 +23,7 @@ public sealed class RestoreTests
         select new object[] { format, provider };
 
     [MatrixTheory(CiCases = 1)]
+    [Trait("Tier", "Release")]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Random_history_keeps_its_restrictions(string provider)
     {
@@ -54,6 +55,7 @@ public sealed class RestoreTests
     }
 
     [MatrixTheory(CiCases = 1)]
+    [Trait("Tier", "Release")]
     [MemberData(nameof(LocalSite.Providers), MemberType = typeof(LocalSite))]
     public async Task Random_history_approves_nothing_after_an_incomplete_restore(string provider)
     {

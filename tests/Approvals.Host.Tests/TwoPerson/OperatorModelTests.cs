@@ -5,7 +5,7 @@ using Approvals.Testing;
 namespace Approvals.Host.Tests.TwoPerson;
 
 /// <summary>If nobody else acts, the rules stay as they are, and only a silence that someone could have broken approves.</summary>
-[Trait("Tier", "CI")]
+[Trait("Tier", "Release")]
 public sealed class OperatorModelTests
 {
     private const int StepsPerRound = 150;
