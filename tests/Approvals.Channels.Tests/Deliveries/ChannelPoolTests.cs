@@ -272,8 +272,11 @@ public sealed class ChannelPoolTests : TestKit
     [Fact]
     public async Task Pool_that_crashes_at_every_start_is_restarted_less_and_less_often_and_delays_no_other()
     {
+        await Eventually.Async(() => Volatile.Read(ref starts) == 2, because: "the two pools have not started");
         startsWell = name => name != "email";
         Sys.ActorSelection("/user/channels/email/pool").Tell(Kill.Instance);
+        // The first pool must not lease the delivery, because this queue never returns a lease.
+        await Eventually.Async(() => StatusOf(email).Fault is not null);
         Post(email, 1);
         Post(slack, 1);
         await Eventually.Async(() => queue.Outcomes.Count == 1);
