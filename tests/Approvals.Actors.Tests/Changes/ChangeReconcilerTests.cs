@@ -34,6 +34,8 @@ public sealed class ChangeReconcilerTests : IAsyncLifetime
     [Fact]
     public async Task Decision_on_another_node_whose_signal_was_lost_is_published_once_by_the_next_poll()
     {
+        // The first poll runs on another thread at the start. It must not see the subscription.
+        await TestDispatcher.DrainAsync();
         await using var other = new Node(journal, time);
         var id = await other.Created(Some.Create(Some.Request(min: 1)));
         using var subscription = feed.Subscribe(id);
