@@ -106,7 +106,7 @@ public sealed class RequestPageTests(SharedBrowserTestHost shared) : IAsyncLifet
     [InlineData(2, false)]
     public async Task Rejection_is_stated_once_and_does_not_look_like_an_approval(int requireMinRejections, bool isFinal)
     {
-        var path = await AskAsync(new { title = "Pay", approvers = Approvers, requireMinRejections });
+        var path = await AskAsync(new { title = $"Pay invoice {requireMinRejections}", approvers = Approvers, requireMinRejections });
         await PostAsync(ann, path + "/reject", new { reason = "Wrong account" });
 
         var page = (await ann.GetAsync(path + "?done=reject")).Text;

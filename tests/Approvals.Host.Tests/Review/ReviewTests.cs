@@ -180,7 +180,7 @@ public sealed class ReviewTests(SharedBrowserTestHost shared)
         string[] second = ["user:ann-progress@company.com", "user:cy-progress@company.com"];
         var id = await AskAsync(new
         {
-            title = "Deploy",
+            title = "Deploy in two stages",
             stages = new[]
             {
                 new { name = "review", rules = new[] { new { from = new[] { "user:bob-progress@company.com" }, min = 1 } } },
