@@ -93,7 +93,10 @@ def _check_reference(page: str, example: Example) -> None:
         _require_block(file, example)
     if test := example.clauses.get("tested by"):
         _require_block(page, example)
-        if page not in Manual().read(test):
+        # The test can have moved since that commit. Today's page has its path.
+        name = re.escape(test.rpartition("/")[2])
+        path = re.search(rf"tested by (\S*/{name})", Manual().read(page))
+        if path is None or page not in Manual().read(path[1]):
             raise ExampleError(f"{test} does not read this page.")
 
 
