@@ -17,25 +17,19 @@ public sealed class PolicyChoiceTests
         ("Auth:ApiKeys:0:Roles", "requester"), ("Auth:ApiKeys:0:Groups", "jobs"),
     ];
 
-    /// <summary>The review and <c>doctor</c> use the same finder, but <c>doctor</c> gives it its own sources of people and keys.</summary>
-    private static readonly (string Starter, string Deploy, string? Named)[] DoctorCases =
-    [
-        ("group:dev", "group:ops", "user:bob@example.com"),
-        ("group:robots", "service:ci", "service:ci"),
-        ("group:jobs", "service:nightly", "service:nightly"),
-        ("group:dev", "group:sales", null),
-    ];
-
     private static readonly (string Starter, string Deploy, string? Named)[] Cases =
     [
-        .. DoctorCases,
         ("service:ci", "service:ci", "service:ci"),
         ("service:c*", "service:ci", "service:ci"),
         ("service:build-*", "*", "service:build-*"),
         ("group:dev", "group:dev", "group:dev"),
+        ("group:dev", "group:ops", "user:bob@example.com"),
         ("group:d*", "group:o*", "user:bob@example.com"),
         ("user:bob@example.com", "group:ops", "user:bob@example.com"),
+        ("group:robots", "service:ci", "service:ci"),
+        ("group:jobs", "service:nightly", "service:nightly"),
         ("service:ci", "service:ci-*", null),
+        ("group:dev", "group:sales", null),
         ("service:github/*", "service:github/production/*", null),
     ];
 
@@ -58,9 +52,8 @@ public sealed class PolicyChoiceTests
             string[] expected = named is null ? [] : [named];
             review.Status.ShouldBe(200, review.VisibleText());
             NamedIn(review.VisibleText()).ShouldBe(expected, $"review of {starter} and {deploy}");
+            NamedIn(await DoctorAsync(site)).ShouldBe(expected, $"doctor for {starter} and {deploy}");
             saved.Text.ShouldNotContain(Choice, customMessage: "a warning in the API would fail --strict");
-            if (DoctorCases.Contains((starter, deploy, named)))
-                NamedIn(await DoctorAsync(site)).ShouldBe(expected, $"doctor for {starter} and {deploy}");
         }
     }
 
