@@ -55,6 +55,13 @@ const operators = String.raw`[;&|<>()\[\]}]+(?![;&|<>()\[\]}\s"'\\]|${nextKey}|$
 const unquoted = new RegExp(`${valueStart}((?:${character})+)`, "diy");
 const enclosed = new RegExp(`${valueStart}((?:${character}|${operators})+)`, "diy");
 
+/** In a settings file, operators do not end a value. A line that ends in a bracket or a separator is code. */
+const lineStart = /(?<=(^|\n)[ \t]{0,90}(export |- )?)/y;
+const settingValue = new RegExp(
+  String.raw`()(?=\w\S{0,300}[;&|<>()\[\]}])((?:(?![,;&]${nextKey})[^\s"'\x60\\])+)(?<![,;>()\[\]{}])(?=[ \t]+#|[ \t]*(?:[\r\n]|$))`,
+  "dy",
+);
+
 /** A value that is long enough to be generated, and that is not itself an assignment. */
 const longValue = /(["']?)([A-Za-z0-9+/._@%^~!#-]{20,}={0,2})(?![A-Za-z0-9+/=._@%^~!#:([-])/dy;
 
@@ -80,14 +87,16 @@ export function* namedSecretsIn(text: string): Generator<Span> {
     const isParameter = /[?&]/.test(text.charAt(named.index - 1)) && hasWord(name);
     const startsString = /["']/.test(text.charAt(named.index - 1)) && named[0].endsWith("=");
     const anyValue = startsString || name.toLowerCase() === "authorization" ? enclosed : unquoted;
-    const patterns = isParameter || namesCredential(name) ? [quoted, anyValue] : [longValue];
-    const found = matchAt(patterns, text, named.index + named[0].length);
+    const at = named.index + named[0].length;
+    const isSetting = matchAt([lineStart], text, named.index) && matchAt([settingValue], text, at);
+    const patterns = isSetting ? [settingValue] : [quoted, anyValue];
+    const found = matchAt(isParameter || namesCredential(name) ? patterns : [longValue], text, at);
     if (!found) continue;
     done = found.index + found[0].length;
     const [, literal, value = ""] = found;
     const [start, end] = found.indices?.[2] ?? [0, 0];
     if (/[([]/.test(text.charAt(end)) || isTemplate(value)) continue;
-    const mayBeProse = colon !== undefined && !literal;
+    const mayBeProse = colon !== undefined && !literal && !isSetting;
     if (mayBeProse && !isInert(value) && !isMixed(value)) continue;
     if (isSecret(name, value) || (isParameter && isSecretVariable(name, value))) yield { start, end, name };
   }

@@ -19,16 +19,23 @@ internal static class KubernetesSecrets
     /// <param name="isCode">A script can be valid YAML, so only values that cannot be commands are masked in it.</param>
     /// <param name="markerOf">Returns the marker for a name and a value.</param>
     /// <param name="maskRest">Masks the text between the values.</param>
+    /// <exception cref="UnmaskableSecretException">A value could be code.</exception>
     public static string Mask(string text, bool isCode, Func<string, string, string> markerOf, Func<string, string> maskRest)
     {
         var masked = new StringBuilder();
         var next = 0;
-        foreach (var value in ValuesIn(text).OrderBy(value => value.Start.Index))
+        foreach (var (value, hasAnchor) in ValuesIn(text).OrderBy(found => found.Value.Start.Index))
         {
             var start = (int)value.Start.Index;
             var source = text[start..Math.Min((int)value.End.Index, text.Length)].TrimEnd();
-            if (start < next || (isCode && !NamedSecrets.IsInert(source.Trim('"', '\''))))
+            // An alias can use the same text as a command.
+            var couldBeCode = hasAnchor || (isCode && !NamedSecrets.IsInert(source.Trim('"', '\'')));
+            if (start < next || (couldBeCode && IsPlaceholder(value.Value!)))
                 continue;
+            if (couldBeCode)
+                throw new UnmaskableSecretException(
+                    $"The value of the Kubernetes Secret in line {value.Start.Line} cannot be masked, because it could be code. "
+                    + "Encode it with Base64 under data, without an anchor.");
             masked.Append(maskRest(text[next..start])).Append('"').Append(markerOf("Secret", value.Value!)).Append('"');
             next = start + source.Length;
         }
@@ -36,7 +43,10 @@ internal static class KubernetesSecrets
         return masked.Append(maskRest(text[next..])).ToString();
     }
 
-    private static List<YamlScalarNode> ValuesIn(string text)
+    private static bool IsPlaceholder(string value) =>
+        NamedSecrets.IsTemplate(value) || NamedSecrets.IsReference(value) || value is ['<', .., '>'];
+
+    private static List<(YamlScalarNode Value, bool HasAnchor)> ValuesIn(string text)
     {
         if (!text.Contains("Secret", StringComparison.Ordinal))
             return [];
@@ -52,24 +62,43 @@ internal static class KubernetesSecrets
             return [];
         }
 
-        var values = stream.Documents.SelectMany(document => ValuesOf(document.RootNode)).OfType<YamlScalarNode>();
-        return [.. values.Where(value => value.Anchor.IsEmpty && !string.IsNullOrEmpty(value.Value))];
+        var values = stream.Documents.SelectMany(document => ValuesOf(new Place(document.RootNode, IsInAnchor: false)));
+        return
+        [
+            .. values.Where(place => place.Node is YamlScalarNode { Value.Length: > 0 })
+                .Select(place => ((YamlScalarNode)place.Node!, place.HasAnchor)),
+        ];
     }
 
-    private static IEnumerable<YamlNode?> ValuesOf(YamlNode manifest)
+    private static IEnumerable<Place> ValuesOf(Place manifest)
     {
-        if (Member(manifest, "items") is YamlSequenceNode items)
-            return items.Where(item => item.Anchor.IsEmpty).SelectMany(ValuesOf);
-        if (Member(manifest, "kind") is not YamlScalarNode { Value: "Secret" } || Member(manifest, "apiVersion") is null)
+        var items = manifest.Member("items");
+        if (items.Node is YamlSequenceNode)
+            return items.Children().SelectMany(ValuesOf);
+        if (manifest.Member("kind").Node is not YamlScalarNode { Value: "Secret" } || manifest.Member("apiVersion").Node is null)
             return [];
-        YamlNode?[] data = [Member(manifest, "data"), Member(manifest, "stringData")];
-        var copy = Member(Member(Member(manifest, "metadata"), "annotations"), LastApplied);
-        return [.. data.OfType<YamlMappingNode>().SelectMany(entries => entries.Children.Values), copy];
+        var copy = manifest.Member("metadata").Member("annotations").Member(LastApplied);
+        return [.. manifest.Member("data").Children(), .. manifest.Member("stringData").Children(), copy];
     }
 
-    /// <summary>Skips a node with an anchor, because an alias can use the same text as a command.</summary>
-    private static YamlNode? Member(YamlNode? node, string key) =>
-        node is YamlMappingNode mapping && mapping.Children.TryGetValue(new YamlScalarNode(key), out var value) && value.Anchor.IsEmpty
-            ? value
-            : null;
+    /// <param name="Node">Null for a missing member.</param>
+    /// <param name="IsInAnchor">True if a node around this one has an anchor.</param>
+    private readonly record struct Place(YamlNode? Node, bool IsInAnchor)
+    {
+        public bool HasAnchor => IsInAnchor || Node is { Anchor.IsEmpty: false };
+
+        public Place Member(string key)
+        {
+            YamlNode? value = null;
+            (Node as YamlMappingNode)?.Children.TryGetValue(new YamlScalarNode(key), out value);
+            return new Place(value, HasAnchor);
+        }
+
+        public IEnumerable<Place> Children()
+        {
+            var hasAnchor = HasAnchor;
+            var children = (Node as YamlMappingNode)?.Children.Values ?? (Node as YamlSequenceNode)?.Children ?? [];
+            return children.Select(child => new Place(child, hasAnchor));
+        }
+    }
 }

@@ -74,14 +74,18 @@ static partial class NamedSecrets
                 continue;
             var isParameter = label.Groups["parameter"].Success && CredentialNames.HasWord(name);
             var anyValue = IsEnclosed(label, text) ? EnclosedValue() : Value();
-            var found = (isParameter || CredentialNames.Includes(name) ? anyValue : LongValue()).Match(text, label.Index + label.Length);
+            var at = label.Index + label.Length;
+            var isSetting = label.Groups["line"].Success && SettingValue().IsMatch(text, at);
+            if (isSetting)
+                anyValue = SettingValue();
+            var found = (isParameter || CredentialNames.Includes(name) ? anyValue : LongValue()).Match(text, at);
             var value = found.Groups["value"].Value;
             var isSecret = IsSecret(name, value) || (isParameter && IsSecretVariable(name, value));
             var isLiteral = name.StartsWith('-') || found.Groups["literal"].Success || value.Any(char.IsAsciiDigit);
             var mayBeProse = isSource || (label.Groups["colon"].Success && !found.Groups["literal"].Success);
             done = Math.Max(done, found.Index + found.Length);
             if (isSecret && (isLiteral || !isSource) && SpanOf(found, name) is { } span)
-                yield return span with { IsDoubtful = mayBeProse && !IsInert(value) && !HasMixedWord(value) };
+                yield return span with { IsDoubtful = mayBeProse && !isSetting && !IsInert(value) && !HasMixedWord(value) };
         }
     }
 
@@ -96,7 +100,8 @@ static partial class NamedSecrets
         foreach (var span in In(text, isSource: true))
         {
             var end = span.Start + InertLengthOf(span.In(text));
-            if (span.Start < next || end == span.Start)
+            var isCall = text.AsSpan(end) is ['(' or '[', ..];
+            if (span.Start < next || end == span.Start || isCall)
                 continue;
             masked.Append(text, next, span.Start - next).Append(markerOf(text[span.Start..end]));
             next = end;
@@ -139,7 +144,8 @@ static partial class NamedSecrets
 
     /// <summary>A name, and what separates it from its value.</summary>
     [GeneratedRegex(
-        @"(?<![A-Za-z0-9_.${-])(?<parameter>(?<=[?&]))?((?<name>-(?>[A-Za-z0-9_.-]{1,100})) {1,3}|(?<name>(?>[A-Za-z0-9_.-]{1,100}))"
+        @"(?<![A-Za-z0-9_.${-])(?<parameter>(?<=[?&]))?(?<line>(?<=(\A|\n)[ \t]{0,90}(export |- )?))?"
+        + @"((?<name>-(?>[A-Za-z0-9_.-]{1,100})) {1,3}|(?<name>(?>[A-Za-z0-9_.-]{1,100}))"
         + @"(=|[""']: {0,3}|(?<colon>:) {1,3}| = (?=[""'])|(?<=(?i:password|passphrase)) {1,3}(?=[""'])))",
         Options,
         Timeout.Infinite)]
@@ -150,6 +156,13 @@ static partial class NamedSecrets
 
     [GeneratedRegex($"{ValueStart}(?<value>(?>({Character}|{Operators})+)){ValueEnd}", Options, Timeout.Infinite)]
     private static partial Regex EnclosedValue();
+
+    /// <summary>In a settings file, operators do not end a value. A line that ends in a bracket or a separator is code.</summary>
+    [GeneratedRegex(
+        $@"\G(?=\w\S{{0,300}}[;&|<>()\[\]}}])(?<value>(?>((?![,;&]{NextKey})[^\s""'`\\])+))(?<![,;>()\[\]{{}}])(?=[ \t]*([#\r\n]|\z))",
+        Options,
+        Timeout.Infinite)]
+    private static partial Regex SettingValue();
 
     /// <summary>A value that is long enough to be generated, and that is not itself an assignment.</summary>
     [GeneratedRegex(

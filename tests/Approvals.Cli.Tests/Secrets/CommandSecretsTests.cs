@@ -8,6 +8,8 @@ namespace Approvals.Cli.Tests.Secrets;
 
 public sealed class CommandSecretsTests
 {
+    private const string SecretHead = "apiVersion: v1\nkind: Secret\n";
+
     private static readonly JsonNode Table = JsonNode.Parse(File.ReadAllText(Path.Combine(Built.Root, "tests/captured-secrets.json")))!;
 
     private static readonly CapturedSecrets Secrets = new(
@@ -44,7 +46,7 @@ public sealed class CommandSecretsTests
     [InlineData("curl -u ann:*", "curl", "-u", "ann:hunter2")]
     [InlineData("psql postgres://app:*@db/main", "psql", "postgres://app:hunter2@db/main")]
     [InlineData("deploy ghp_*", "deploy", "ghp_0123456789abcdefghijABCDEFGHIJ012345")]
-    [InlineData("sh -c TOKEN=*;reboot", "sh", "-c", "TOKEN=x;reboot")]
+    [InlineData("sh -c TOKEN=*;reboot now", "sh", "-c", "TOKEN=x;reboot now")]
     [InlineData("./remote TOKEN=* reboot", "./remote", "TOKEN=x reboot")]
     [InlineData("sh -c mysql -u app -p* orders; curl -u ann:* x", "sh", "-c", "mysql -u app -phunter2 orders; curl -u ann:hunter2 x")]
     [InlineData("ssh host docker login -u ann -p *;reboot", "ssh", "host", "docker login -u ann -p hunter2;reboot")]
@@ -83,14 +85,18 @@ public sealed class CommandSecretsTests
     [Theory]
     [InlineData("kubectl", "data:\n  a: YWJj\n  b: |\n    two words\ntype: x\n", "data:\n  a: \"*\"\n  b: \"*\"\ntype: x\n")]
     [InlineData("kubectl", "stringData: {a: 'x y'}", "stringData: {a: \"*\"}")]
-    [InlineData("kubectl", "stringData: {a: &run reboot}", "stringData: {a: &run reboot}")]
-    [InlineData("sh", "data:\n  a: |\n    reboot\n", "data:\n  a: |\n    reboot\n")]
-    public void Kubernetes_Secret_is_masked_unless_it_could_run(string program, string data, string sent)
-    {
-        const string Head = "apiVersion: v1\nkind: Secret\n";
+    [InlineData("sh", "stringData: {a: '${A}', b: <your name>, c: YWJj}", "stringData: {a: '${A}', b: <your name>, c: \"*\"}")]
+    public void Kubernetes_Secret_is_masked(string program, string data, string sent) =>
+        Starred(new CommandSecrets(Secrets, [program]).MaskAttached("-", SecretHead + data, isCode: true)).ShouldBe(SecretHead + sent);
 
-        Starred(new CommandSecrets(Secrets, [program]).MaskAttached("-", Head + data, isCode: true)).ShouldBe(Head + sent);
-    }
+    [Theory]
+    [InlineData("kubectl", "stringData: {a: &run reboot}")]
+    [InlineData("kubectl", "stringData: &run {a: reboot}")]
+    [InlineData("sh", "data:\n  a: |\n    reboot\n")]
+    public void Kubernetes_Secret_that_could_run_is_refused(string program, string data) =>
+        Should.Throw<UnmaskableSecretException>(
+                () => new CommandSecrets(Secrets, [program]).MaskAttached("-", SecretHead + data, isCode: true))
+            .Message.ShouldContain("Encode it with Base64");
 
     [Theory]
     [InlineData("{'command':'mysql -phunter2; echo s3cret-Value9'}", "{'command':'mysql -p*; echo *'}")]
@@ -109,16 +115,16 @@ public sealed class CommandSecretsTests
     [InlineData("{'args':['host','--token','x; reboot']}")]
     [InlineData("{'command':'wipe-disks'}")]
     [InlineData("{'content':'export PASSWORD=Ab1$cd'}")]
+    [InlineData("{'content':'PASSWORD=Abc&d1'}")]
+    [InlineData(@"{'content':'apiVersion: v1\nkind: Secret\nstringData:\n  url: two words'}")]
     public void Tool_call_whose_secret_could_be_code_is_refused(string arguments) =>
         Should.Throw<UnmaskableSecretException>(() => Masked(arguments));
 
-    [Fact]
-    public void Sentence_in_source_code_is_neither_masked_nor_refused()
-    {
-        const string Source = "labels = {\"password\": \"Enter at least 8 characters\"}";
-
-        Secrets.MaskSource(Source, isCode: false).ShouldBe(Source);
-    }
+    [Theory]
+    [InlineData("labels = {\"password\": \"Enter at least 8 characters\"}")]
+    [InlineData("    password: Vec<u8>,\n    secret: Promise<Uint8Array>\n    token: string|null\n")]
+    [InlineData("    token=sha256(data),\n    password=passwords[0]\n    secret=read(name).value\n")]
+    public void Source_code_is_neither_masked_nor_refused(string source) => Secrets.MaskSource(source, isCode: false).ShouldBe(source);
 
     [Fact]
     public void Subject_is_masked_and_never_refused() => Starred(Secrets.MaskProse("Use correct horse 9")).ShouldBe("Use *");

@@ -66,6 +66,15 @@ _UNQUOTED = re.compile(f"{_VALUE_START}(?P<value>(?:{_CHARACTER})+)")
 _ENCLOSED = re.compile(
     f"{_VALUE_START}(?P<value>(?:{_CHARACTER}|{_OPERATORS})+)"
 )
+# In a settings file, operators do not end a value. A line that ends in a
+# bracket or a separator is code.
+_LINE_START = re.compile(r"^[ \t]{0,90}(export |- )?\Z", re.MULTILINE)
+_LONGEST_LINE_START = 100
+_SETTING = re.compile(
+    rf"(?P<literal>)(?=\w\S{{0,300}}{_OPERATOR})"
+    rf"""(?P<value>(?:(?![,;&]{_NEXT_KEY})[^\s"'`\\])+)"""
+    r"(?<![,;>()\[\]{}])(?=[ \t]+#|[ \t]*(?:[\r\n]|\Z))"
+)
 # A value that is long enough to be generated, and is not an assignment.
 _LONG_VALUE = re.compile(
     """(?P<literal>["']?)(?P<value>[A-Za-z0-9+/._@%^~!#-]{20,}={0,2})"""
@@ -106,9 +115,12 @@ def named_secrets_in(text: str) -> Iterator[Span]:
             continue
         is_parameter = label["parameter"] is not None and has_word(name)
         at = label.end()
+        setting = _SETTING.match(text, at) if _starts_line(label) else None
         if is_parameter or _names_credential(name):
             unquoted = _ENCLOSED if _is_enclosed(label) else _UNQUOTED
-            found = _QUOTED.match(text, at) or unquoted.match(text, at)
+            found = (
+                setting or _QUOTED.match(text, at) or unquoted.match(text, at)
+            )
         else:
             found = _LONG_VALUE.match(text, at)
         if not found:
@@ -117,7 +129,7 @@ def named_secrets_in(text: str) -> Iterator[Span]:
         value, end = found["value"], found.end("value")
         if text.startswith(("(", "["), end) or is_template(value):
             continue
-        may_be_prose = label["colon"] and not found["literal"]
+        may_be_prose = label["colon"] and not found["literal"] and not setting
         if may_be_prose and not is_inert(value) and not _is_mixed(value):
             continue
         is_query_secret = is_parameter and is_secret_variable(name, value)
@@ -152,6 +164,11 @@ def is_secret_variable(name: str, value: str) -> bool:
     if _REFERENCE.fullmatch(value) or _PLAIN_WORD.fullmatch(value):
         return False
     return has_word(name) and not _is_homonym(name, value)
+
+
+def _starts_line(label: Match[str]) -> bool:
+    earliest = max(0, label.start() - _LONGEST_LINE_START)
+    return bool(_LINE_START.search(label.string, earliest, label.start()))
 
 
 def _is_enclosed(label: Match[str]) -> bool:
