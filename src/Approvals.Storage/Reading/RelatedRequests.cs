@@ -75,7 +75,6 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
     /// <summary>Every subquery reads a bounded range of one index.</summary>
     internal static string Sql(SqlDialect dialect)
     {
-        var limit = $"LIMIT {IRelatedRequests.SearchDepth}";
         var approvedInJob = $"SELECT r.id {InWorkflow} AND r.status = 'approved' AND coalesce(r.job_id, '') = @jobId";
         var candidates = $"""
             SELECT id FROM (
@@ -99,18 +98,14 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
             UNION SELECT id FROM ({approvedInJob} AND r.id > @Id ORDER BY r.id DESC LIMIT 2) released
             UNION SELECT id FROM ({approvedInJob} AND r.id < @Id ORDER BY r.id DESC LIMIT 1) earlier
             UNION SELECT id FROM (
-              SELECT id FROM (
-                SELECT r.id, r.context_key FROM approval_requests r WHERE @anyTitle AND r.requester = @requester AND r.status = 'pending'
-                ORDER BY r.deadline DESC, r.id DESC {limit}) n
+              SELECT id FROM ({OwnPending("r.context_key", "@anyTitle")}) n
               WHERE n.context_key = @contextKey ORDER BY id LIMIT 2) duplicates
             UNION SELECT id FROM (
               SELECT id FROM recent n WHERE @previous <> @Id AND status = 'approved' AND requester = @requester
                 AND (SELECT r.{NamesPrevious} FROM approval_requests r WHERE r.id = n.id)
               ORDER BY decided_at DESC LIMIT 2) resent
             UNION SELECT id FROM (
-              SELECT id FROM (
-                SELECT r.id, r.tags FROM approval_requests r WHERE @previous <> @Id AND r.requester = @requester AND r.status = 'pending'
-                ORDER BY r.deadline DESC, r.id DESC {limit}) n
+              SELECT id FROM ({OwnPending("r.tags", "@previous <> @Id")}) n
               WHERE n.{NamesPrevious} ORDER BY id LIMIT 2) resent_pending
             UNION {SameContentSql.Candidates(dialect)}
             UNION SELECT id FROM approval_requests WHERE id = @previous
@@ -120,6 +115,22 @@ internal sealed class RelatedRequests(SqlDatabase database) : IRelatedRequests
         return $"""
             {SelectSql(dialect, candidates)}
             UNION ALL SELECT r.id, NULL, r.state, NULL, NULL FROM approval_requests r WHERE r.id {dialect.InQuery(Rejections)}
+            """;
+    }
+
+    /// <summary>
+    /// The requester's latest pending requests. Those without a deadline, such as a request on hold, are a range of their own, so that
+    /// neither kind hides the other.
+    /// </summary>
+    private static string OwnPending(string column, string condition)
+    {
+        return $"{Latest("r.deadline IS NOT NULL")} UNION ALL {Latest("r.deadline IS NULL")}";
+
+        string Latest(string range) => $"""
+            SELECT * FROM (
+              SELECT r.id, {column} FROM approval_requests r
+              WHERE {condition} AND r.requester = @requester AND r.status = 'pending' AND {range}
+              ORDER BY r.deadline DESC, r.id DESC LIMIT {IRelatedRequests.SearchDepth}) latest
             """;
     }
 

@@ -19,6 +19,7 @@ public abstract class RelatedRequestsContract : JournalContract
     private static readonly Caller Ann = new(Principal.User("ann"), [], Roles.Approver);
 
     private int stored;
+    private long? timeoutMs;
 
     [Theory]
     [InlineData(Verdict.Approve)]
@@ -35,6 +36,20 @@ public abstract class RelatedRequestsContract : JournalContract
         (await FindAsync(Refund)).ShouldContain(refund.Id);
         (await FindAsync(Migration(100, "abcdef0"))).ShouldContain(migration.Id);
         (await FindAsync(Migration(999, "1234567"))).Intersect([refund.Id, migration.Id]).ShouldBeEmpty();
+    }
+
+    [Theory]
+    [InlineData(null, 600_000_000L)]
+    [InlineData(600_000_000L, null)]
+    public async Task Pending_twin_is_found_whether_it_or_the_other_requests_have_a_deadline(long? ofTwin, long? ofOthers)
+    {
+        timeoutMs = ofTwin;
+        var twin = await StoreAsync(Migration(100, "1234567"));
+        timeoutMs = ofOthers;
+        for (var row = 101; row <= 101 + IRelatedRequests.SearchDepth; row++)
+            await StoreAsync(Migration(row, "1234567"));
+
+        (await FindAsync(Migration(100, "1234567"))).ShouldContain(twin.Id);
     }
 
     private static string Migration(int row, string commit) => $$"""
@@ -56,6 +71,7 @@ public abstract class RelatedRequestsContract : JournalContract
             Context = new RawJson(context),
             ContextHash = "sha256:" + Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(context))),
             Requester = Ci.Self,
+            TimeoutMs = timeoutMs,
             Stages = [new Stage(null, [new Rule([Ann.Self], 1)])],
         };
         var time = (await NowAsync()).AddDays(-1).AddSeconds(stored++);
