@@ -5,10 +5,10 @@ namespace Approvals.Samples.Tests.Clients;
 
 /// <summary>
 /// The commands and the first program of <c>docs/integrate/client.md</c>, as somebody follows them who has never built the client.
+/// It has its own server, because the example in the package's README uses the same key.
 /// </summary>
-[Collection(LiveServiceCollection.Name)]
 [Trait("Tier", "Release")]
-public sealed class ClientInstallationTests(LiveService service)
+public sealed class ClientInstallationTests(LiveService service) : IClassFixture<LiveService>
 {
     [Fact]
     public async Task Client_can_be_installed_and_used_as_its_documentation_says()
