@@ -24,10 +24,10 @@ const passwordOption = /^-p(?!ass|wd|rivate)[A-Za-z0-9]*$/;
 /** A key such as `TOKEN_PROD` holds a secret if its value looks generated. */
 const hint = /(^|_)(pass(word)?|secret|token|key|pat|webhook)($|_(?!(.*_)?id$))/i;
 
-const shortWord = /(?<![a-z])(pass|pwd?|psw|key|cred|auth|pat|hook|dsn|sig|signature)s?(?![a-z])/i;
+const shortWord = /(?<![a-z])(pass|pwd?|psw|key|cred|auth|pat|hook|dsn|sig|signature|jwt)s?(?![a-z])/i;
 
 /** These words can also end a compound, as in `PGPASSWORD`. */
-const longWord = /(passw(or)?d|passphrase|secret|token|credential|authorization|apikey|webhook)s?(?![a-z])/i;
+const longWord = /(passw(or)?d|passphrase|secret|token|credential|authorization|apikey|webhook|oauth)s?(?![a-z])/i;
 const wordBreak = /[.-]|(?<=[a-z])(?=[A-Z])/g;
 
 /** A name, and what separates it from its value. */

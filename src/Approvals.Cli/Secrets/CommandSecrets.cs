@@ -10,7 +10,11 @@ internal sealed partial class CommandSecrets(CapturedSecrets secrets, IReadOnlyL
     /// <summary>The programs and subcommands whose option <c>-p</c> is a password.</summary>
     private static readonly string[] PasswordPrograms = ["login", "sshpass", "mysql", "mysqldump", "mysqladmin", "mariadb"];
 
-    public List<string> MaskWords() => [.. words.Select((word, at) => at == 0 ? MaskScript(word) : MaskArgument(at))];
+    public List<string> MaskWords()
+    {
+        secrets.RefuseSplitValues(words);
+        return [.. words.Select((word, at) => at == 0 ? MaskScript(word) : MaskArgument(at))];
+    }
 
     /// <summary>A script that the user has not attached is sent only if it has no credential of another kind.</summary>
     public string MaskScript(string text) => secrets.MaskVariables(text, isCode: true);

@@ -98,6 +98,21 @@ sealed partial class CapturedSecrets
         return MaskFormats(Replace(text, [.. passwords.OfType<SecretSpan>(), .. LiteralsIn(text, isSource)], isCode: true));
     }
 
+    /// <summary>A shell splits an unquoted variable at its spaces, and no single argument then has the whole secret.</summary>
+    /// <exception cref="UnmaskableSecretException">A variable's value continues over several arguments.</exception>
+    public void RefuseSplitValues(IEnumerable<string> arguments)
+    {
+        var line = string.Join('\0', arguments);
+        foreach (var (secret, name) in variables)
+        {
+            var parts = secret.Split([' ', '\t', '\n'], StringSplitOptions.RemoveEmptyEntries);
+            if (parts.Length > 1 && line.Contains(string.Join('\0', parts), StringComparison.Ordinal) && !IsPublished(secret))
+                throw new UnmaskableSecretException(
+                    $"The value of {name} cannot be masked, because the shell has split it into several arguments. "
+                    + $"Quote it, as in \"${name}\", or rename the variable if it holds no secret.");
+        }
+    }
+
     /// <summary>Masks only the values of variables.</summary>
     public string MaskVariables(string text, bool isCode) => Replace(text, [], isCode);
 

@@ -23,7 +23,8 @@ static partial class CredentialNames
     private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
 
     private static readonly SearchValues<string> Words = SearchValues.Create(
-        ["pass", "pw", "psw", "secret", "token", "cred", "key", "auth", "pat", "hook", "dsn", "sig"], StringComparison.OrdinalIgnoreCase);
+        ["pass", "pw", "psw", "secret", "token", "cred", "key", "auth", "pat", "hook", "dsn", "sig", "jwt"],
+        StringComparison.OrdinalIgnoreCase);
 
     /// <summary>True if the name ends in a credential's word, such as <c>--db-password</c>.</summary>
     public static bool Includes(string name) => Credential().IsMatch(name) && !Lookalike().IsMatch(name);
@@ -43,8 +44,8 @@ static partial class CredentialNames
 
     /// <summary>The longer words can also end a compound, as in <c>PGPASSWORD</c>.</summary>
     [GeneratedRegex(
-        "((?<![a-z])(pass|pwd?|psw|key|cred|auth|pat|hook|dsn|sig|signature)"
-        + "|passw(or)?d|passphrase|secret|token|credential|authorization|apikey|webhook)s?(?![a-z])",
+        "((?<![a-z])(pass|pwd?|psw|key|cred|auth|pat|hook|dsn|sig|signature|jwt)"
+        + "|passw(or)?d|passphrase|secret|token|credential|authorization|apikey|webhook|oauth)s?(?![a-z])",
         Options,
         Timeout.Infinite)]
     private static partial Regex AnyWord();

@@ -38,6 +38,7 @@ public sealed class WholeSecretTests
             var script = string.Join(' ', words);
             var command = new CommandSecrets(secrets, words);
             ShouldBeAbsent(secret, () => string.Join(' ', command.MaskWords()));
+            ShouldBeAbsent(secret, () => string.Join(' ', new CommandSecrets(secrets, SplitAsByShell(script)).MaskWords()));
             ShouldBeAbsent(secret, () => command.MaskScript("#!/bin/sh\n" + script));
             ShouldBeAbsent(secret, () => command.MaskAttached("notes.txt", script, isCode: false));
             ShouldBeAbsent(secret, () => MaskArgument(secrets, "command", script));
@@ -55,6 +56,8 @@ public sealed class WholeSecretTests
         var alphabet = Letters + string.Concat(Enumerable.Repeat(symbols, symbols.Length == 0 ? 0 : 1 + (20 / symbols.Length)));
         return $"Q{random.GetString(alphabet, random.Next(6, 40))}7";
     }
+
+    private static string[] SplitAsByShell(string line) => line.Split([' ', '\t', '\n'], StringSplitOptions.RemoveEmptyEntries);
 
     private static string MaskArgument(CapturedSecrets secrets, string name, string value) => KubernetesSecrets.AddTo(secrets)
         .Mask(JsonElement.Parse(new JsonObject { [name] = value }.ToJsonString())).GetProperty(name).GetString()!;

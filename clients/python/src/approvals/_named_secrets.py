@@ -27,9 +27,9 @@ _HINT = re.compile(
 )
 # The longer words can also end a compound, as in PGPASSWORD.
 _ANY_WORD = re.compile(
-    "((?<![a-z])(pass|pwd?|psw|key|cred|auth|pat|hook|dsn|sig|signature)"
+    "((?<![a-z])(pass|pwd?|psw|key|cred|auth|pat|hook|dsn|sig|signature|jwt)"
     "|passw(or)?d|passphrase|secret|token|credential|authorization|apikey"
-    "|webhook)s?(?![a-z])",
+    "|webhook|oauth)s?(?![a-z])",
     re.IGNORECASE,
 )
 _WORD_BREAK = re.compile("[.-]|(?<=[a-z])(?=[A-Z])")
