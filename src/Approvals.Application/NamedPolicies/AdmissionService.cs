@@ -101,35 +101,28 @@ public sealed class AdmissionService(
             return admission;
         var earlier = await earlierRequests.FindAsync(admission.Request!, group, cancellationToken).ConfigureAwait(false);
         var own = starters;
-        foreach (var request in new[] { earlier.FirstAttempt, earlier.Origin }.OfType<ApprovalRequest>())
+        foreach (var request in earlier.All)
             starters = await lookup.InheritAsync(starters, request, cancellationToken).ConfigureAwait(false);
-        if (earlier.FirstAttempt is null && RequiresInitiator(draft, caller, policies))
-            starters = await InheritRefusedAsync(starters, group, commit, cancellationToken).ConfigureAwait(false);
-        if (starters != own)
-            admission = AdmitAgain(starters);
-        if (admission.Request is null || earlier.Rejected.Count == 0)
+        if (RequiresInitiator(draft, caller, policies))
+        {
+            var bots = new BotNames(Admission.PolicyFor(draft, caller, policies)!.Document);
+            var refused = earlier.FirstAttempt is null
+                ? await attempts.FindRefusedAsync(group, commit, cancellationToken).ConfigureAwait(false)
+                : null;
+            foreach (var first in new[] { refused, earlier.UnmatchedStarterOfOrigin(starters, bots) }.OfType<Principal>())
+                starters = await lookup.InheritFirstAsync(starters, first, options.HasOpenSignIn, cancellationToken).ConfigureAwait(false);
+        }
+
+        // A refusal would block every later commit, because only a new live run ends the exclusion of rejected starters.
+        starters = starters with { MayLeaveTooFewApprovers = earlier.Rejected.Count > 0 };
+        if (starters == own)
             return admission;
-
-        // A refusal would block every later commit, because only a new live run ends this exclusion.
-        foreach (var request in earlier.Rejected)
-            starters = await lookup.InheritAsync(starters, request, cancellationToken).ConfigureAwait(false);
-        return AdmitAgain(starters with { MayLeaveTooFewApprovers = true });
-
-        Admission AdmitAgain(Starters all) =>
-            Admission.Of(draft, all, policies, effective, options.IsPolicyRequired) with { IncludesInheritedStarters = true };
+        return Admission.Of(draft, starters, policies, effective, options.IsPolicyRequired) with { IncludesInheritedStarters = true };
     }
 
     /// <returns>Null if the request cannot inherit starters.</returns>
     private static (string Group, SourceCommit Commit)? AttemptOf(ApprovalRequest? request) =>
         request is { AllowSelfApproval: false, Source.Head: var commit } && GroupKey.Of(request) is { } group ? (group, commit) : null;
-
-    private async Task<Starters> InheritRefusedAsync(
-        Starters starters, string group, SourceCommit commit, CancellationToken cancellationToken)
-    {
-        if (await attempts.FindRefusedAsync(group, commit, cancellationToken).ConfigureAwait(false) is not { } refused)
-            return starters;
-        return await lookup.InheritRefusedAsync(starters, refused, options.HasOpenSignIn, cancellationToken).ConfigureAwait(false);
-    }
 
     private static bool RequiresInitiator(CreateApprovalRequest draft, Caller caller, PolicySet policies) =>
         Admission.PolicyFor(draft, caller, policies)?.Document.RequireInitiator == true;

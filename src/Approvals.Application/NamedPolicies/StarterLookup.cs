@@ -1,3 +1,4 @@
+using Approvals.Application.Evidence;
 using Approvals.Application.People;
 using Approvals.Domain.Creation;
 using Approvals.Domain.Principals;
@@ -30,13 +31,13 @@ internal sealed class StarterLookup(PersonDirectory people, IKnownPeopleStore cr
     {
         var known = (starters.AllMatches() ?? []).Select(match => match.Name).Append(starters.Requester.Name);
         var found = starters with { Matches = starters.Inherited };
-        foreach (var name in InheritedStarters.NamesIn(earlier).Except(known))
+        foreach (var name in InheritedStarters.NamesIn(earlier).Except(known).Where(name => !Parties.IsErased(name.Text)))
             found = await WithMatchAsync(found, name, cancellationToken);
         return starters with { Others = [.. found.Others.Union(earlier.OtherStarters ?? [])], Inherited = found.Matches ?? [] };
     }
 
-    /// <summary>Also excludes the people whom the initiator of a refused first run matches today.</summary>
-    public async ValueTask<Starters> InheritRefusedAsync(
+    /// <summary>Also excludes the people whom the starter of a commit's first run matches today, or records that there are none.</summary>
+    public async ValueTask<Starters> InheritFirstAsync(
         Starters starters, Principal initiator, bool hasOpenSignIn, CancellationToken cancellationToken)
     {
         var found = await WithMatchAsync(starters with { Matches = [], Newcomers = [] }, initiator, cancellationToken);

@@ -30,7 +30,7 @@ public sealed record Starters(Caller Requester, Person? Initiator)
     /// <summary>True if the request is accepted even if too few approvers remain, so that an operator can override it.</summary>
     public bool MayLeaveTooFewApprovers { get; init; }
 
-    /// <summary>The initiator of the commit's first run, if that run was refused and the name still matches nobody.</summary>
+    /// <summary>The starter of the commit's first run, which was refused or was in another environment, if it matches nobody.</summary>
     public Principal? UnknownFirstInitiator { get; init; }
 
     /// <summary>The person who has the request's initiator as a login; null if there is none, or if the name is a known user's.</summary>

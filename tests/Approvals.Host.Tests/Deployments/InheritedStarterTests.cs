@@ -32,6 +32,24 @@ public abstract class InheritedStarterTests(DeploymentServers servers)
     }
 
     [Fact]
+    public async Task Unknown_pusher_does_not_satisfy_requireInitiator_in_a_later_environment()
+    {
+        var privateAddress = User.Approver($"{Unique.Name("bob")}@home.invalid");
+        await SavePolicyAsync(requireInitiator: true, bob, carol, dan);
+        (await servers.One.GetAsync(bob, "/api/me")).Expect(200);
+        (await servers.One.GetAsync(carol, "/api/me")).Expect(200);
+        await StageAsync(privateAddress, commit: 1);
+
+        var refused = await SendAsync(carol, Sources.At(1));
+
+        refused.ExpectProblem(403, "policy-violation");
+        refused.String("detail").ShouldContain(privateAddress.Name);
+        var logins = new { logins = new[] { privateAddress.Name } };
+        (await servers.One.SendAsync(Root, HttpMethod.Patch, "/api/people/" + bob.Name, logins)).Expect(200);
+        (await VoteAsync(bob, await AskAsync(carol, Sources.At(1)), "approve")).ExpectProblem(403, "self-approval");
+    }
+
+    [Fact]
     public async Task Pusher_can_approve_a_return_to_a_commit_that_has_succeeded_there()
     {
         await SavePolicyAsync(bob, carol, dan);
@@ -80,14 +98,16 @@ public abstract class InheritedStarterTests(DeploymentServers servers)
     }
 
     [Fact]
-    public async Task Operator_can_override_if_a_rejection_leaves_no_approver()
+    public async Task Operator_can_override_a_retry_if_a_rejection_leaves_no_approver()
     {
         await SavePolicyAsync(bob, carol);
         (await VoteAsync(carol, await AskAsync(bob, Sources.At(1)), "reject")).Expect(200);
 
+        await AskAsync(carol, Sources.At(2));
         var onTop = await AskAsync(carol, Sources.At(2));
 
         (await VoteAsync(bob, onTop, "approve")).ExpectProblem(403, "self-approval");
+        (await servers.One.GetAsync(Root, $"/approvals/{onTop}")).Text.ShouldContain(">Override the request</a>");
         var decision = new { outcome = "approved", reason = "Carol has fixed it." };
         (await servers.One.PostAsync(Root, $"/api/approvals/{onTop}/override", decision)).Expect(200).String("status").ShouldBe("approved");
     }
@@ -100,10 +120,13 @@ public abstract class InheritedStarterTests(DeploymentServers servers)
         (await VoteAsync(dan, await AskAsync(bob, Sources.Compared(3, 1)), "reject")).Expect(200);
     }
 
-    private async Task SavePolicyAsync(params User[] approvers)
+    private Task SavePolicyAsync(params User[] approvers) => SavePolicyAsync(requireInitiator: false, approvers);
+
+    private async Task SavePolicyAsync(bool requireInitiator, params User[] approvers)
     {
         var document = new
         {
+            requireInitiator,
             environment = "production",
             requesters = new[] { $"user:{pipeline.Name}" },
             approvers = approvers.Select(approver => $"user:{approver.Name}"),
@@ -118,11 +141,10 @@ public abstract class InheritedStarterTests(DeploymentServers servers)
         (await shop.SendAsync(Staging, body)).Expect(201);
     }
 
-    private async Task<string> AskAsync(User starter, object source)
-    {
-        var body = new { policy, service = shop.Service, source, alsoStartedBy = new[] { $"user:{starter.Name}" } };
-        return (await shop.SendAsync(pipeline, body)).Expect(201).String("id");
-    }
+    private async Task<string> AskAsync(User starter, object source) => (await SendAsync(starter, source)).Expect(201).String("id");
+
+    private Task<Reply> SendAsync(User starter, object source) =>
+        shop.SendAsync(pipeline, new { policy, service = shop.Service, source, alsoStartedBy = new[] { $"user:{starter.Name}" } });
 
     private Task<Reply> VoteAsync(User voter, string id, string verdict) =>
         servers.Two.PostAsync(voter, $"/api/approvals/{id}/{verdict}", verdict == "reject" ? new { reason = "Not yet." } : null);
