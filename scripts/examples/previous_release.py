@@ -43,6 +43,8 @@ EXEMPTIONS = [
         "docs/operate/upgrade.md", 197,
         "`db migrate --to` returns only to 0.8.0",
     ),
+    Exemption("docs/operate/cluster.md", 233, "give every node a key file"),
+    Exemption("docs/start/install.md", 182, "give every node a key file"),
 ]
 
 # Output whose wording has changed, with a pattern for the current wording.
