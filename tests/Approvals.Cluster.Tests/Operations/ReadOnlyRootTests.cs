@@ -40,7 +40,8 @@ public sealed class ReadOnlyRootTests
 
         await Eventually.Async(() => node.Output.Contains(Warning, StringComparison.Ordinal));
         string[] database = ["--Database:Provider=postgres", $"--Database:ConnectionString={site.PostgresDatabase}"];
-        RunCommand(site, ["doctor", .. database]).ShouldContain(Warning);
+        var keyFile = $"--{ServerSettings.KeyFile.Key}={ServerSettings.KeyFile.Value}";
+        RunCommand(site, ["doctor", .. database, keyFile]).ShouldContain(Warning);
     }
 
     [Fact]
