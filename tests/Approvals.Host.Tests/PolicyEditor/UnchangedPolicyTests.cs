@@ -10,7 +10,7 @@ namespace Approvals.Host.Tests.PolicyEditor;
 /// <summary>Saving a policy in the editor without an edit keeps its rules and its version.</summary>
 /// <remarks>The class has its own server, because its policies bind requesters whom other tests use.</remarks>
 [Trait("Tier", "CI")]
-public sealed class UnchangedPolicyTests(SharedBrowserTestHost server) : IClassFixture<SharedBrowserTestHost>
+public sealed class UnchangedPolicyTests(OwnBrowserTestHost server) : IClassFixture<OwnBrowserTestHost>
 {
     private const string Api = "/api/policies/unchanged";
 

@@ -13,7 +13,7 @@ namespace Approvals.Host.Tests.Sessions;
 
 /// <summary>Sessions in the database: on every node, after a restart, and for the people whose sessions they are.</summary>
 [Trait("Tier", "CI")]
-public sealed class SessionStoreTests(SharedBrowserTestHost shared) : IClassFixture<SharedBrowserTestHost>
+public sealed class SessionStoreTests(OwnBrowserTestHost shared) : IClassFixture<OwnBrowserTestHost>
 {
     private string Ann { get; } = Unique.Name("ann");
 

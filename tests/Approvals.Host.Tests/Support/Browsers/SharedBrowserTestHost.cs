@@ -6,7 +6,11 @@ public sealed class SharedBrowserTestHost : IAsyncDisposable, IDisposable
     /// <summary>An origin whose pages may call the API (CORS).</summary>
     public const string Portal = "https://portal.example.com";
 
-    public SharedBrowserTestHost() => Running = Site;
+    public SharedBrowserTestHost()
+    {
+        Running.ShouldBeNull($"Only one collection can have this fixture. Use {nameof(OwnBrowserTestHost)} for a single class.");
+        Running = Site;
+    }
 
     /// <summary>The site of the only collection that has this fixture.</summary>
     public static BrowserTestHost? Running { get; private set; }
