@@ -84,6 +84,8 @@ internal sealed class TrialProxy(ConformanceServer server, Scenario scenario) : 
 
         var query = call.IsStart && StopsBeforeUse ? QueryString.Empty : context.Request.QueryString;
         var url = server.Service.Url + context.Request.Path + query;
+        // This is decided first, because a slow answer can be older than the step that the test takes meanwhile.
+        var losesAnswer = losesStarts && call.IsStart;
         var answer = await Relay.SendAsync(server.Http, context, url, call.IsCreate ? WithTerms(body) : body);
         call.Answer = answer;
         if (call.IsCreate && answer.Status == StatusCodes.Status201Created)
@@ -92,7 +94,7 @@ internal sealed class TrialProxy(ConformanceServer server, Scenario scenario) : 
             requests.Enqueue((created, Encoding.UTF8.GetString(body).Contains(Trial.Sibling, StringComparison.Ordinal)));
         }
 
-        if (losesStarts && call.IsStart && answer.Status == StatusCodes.Status200OK)
+        if (losesAnswer && answer.Status == StatusCodes.Status200OK)
         {
             Drop(context, call);
             return;
