@@ -2,6 +2,7 @@ using System.Globalization;
 using Approvals.Application.Audit;
 using Approvals.Application.Exports;
 using Approvals.Common.Text;
+using Approvals.Domain.PersonalData;
 using Approvals.Domain;
 using Approvals.Domain.Audit;
 using Approvals.Domain.Json;
@@ -158,7 +159,7 @@ internal sealed class ExceptionFinder(
             return approvers.Contains(removal.Group);
         return approvers.Exists(name => name.Text == user
             || removal.EarlierGroups.Contains(name.Text, StringComparer.Ordinal)
-            || (Parties.IsErased(user) && Parties.IsErased(name.Text)));
+            || (PersonEraser.IsErased(user) && PersonEraser.IsErased(name.Text)));
     }
 
     /// <summary>The users whom a lookup would have found if they had been able to vote.</summary>

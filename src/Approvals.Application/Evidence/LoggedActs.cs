@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Approvals.Application.Audit;
 using Approvals.Domain.Audit;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.PersonalData;
 using Approvals.Domain.Principals;
 
 namespace Approvals.Application.Evidence;
@@ -58,7 +59,7 @@ internal sealed class LoggedActs
 
     /// <summary>The changes in a period to the managers of erased users, whose names the log no longer has.</summary>
     public IEnumerable<LoggedAct> ManagerChangesOfErased(DateTimeOffset from, DateTimeOffset until) =>
-        ManagerChangesOf(managerChanges.Keys.Where(Parties.IsErased).Select(Principal.Parse), from, until);
+        ManagerChangesOf(managerChanges.Keys.Where(PersonEraser.IsErased).Select(Principal.Parse), from, until);
 
     /// <summary>The name of the manager that an operator had given a user at a time; null if there was none.</summary>
     public string? ManagerOf(Principal user, DateTimeOffset at) =>

@@ -35,15 +35,12 @@ internal sealed class Parties(KeyLineage lineage, PersonDirectory people, Cancel
         if (act.Actor is not { } actor)
             return null;
         var party = await OfAsync(actor, act.Via);
-        return IsErased(actor.Text) ? party with { Names = [.. party.Names, PersonEraser.Placeholder] } : party;
+        return PersonEraser.IsErased(actor.Text) ? party with { Names = [.. party.Names, PersonEraser.Placeholder] } : party;
     }
-
-    /// <summary>True for the placeholder and for every pseudonym.</summary>
-    public static bool IsErased(string name) => name.StartsWith(PersonEraser.Placeholder.Text.TrimEnd(')'), StringComparison.Ordinal);
 
     /// <summary>A request under a legal hold still has the name of an erased user, whom the server no longer knows.</summary>
     public async Task<bool> MayBeErasedAsync(Principal? name) =>
-        name is { IsUser: true } && (IsErased(name.Text) || await people.FindAsync(name, cancellationToken) is null);
+        name is { IsUser: true } && (PersonEraser.IsErased(name.Text) || await people.FindAsync(name, cancellationToken) is null);
 
     private async Task<HashSet<Principal>> NamesOfAsync(Principal name)
     {

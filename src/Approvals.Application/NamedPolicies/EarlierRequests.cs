@@ -1,6 +1,6 @@
-using Approvals.Application.Evidence;
 using Approvals.Domain.Creation;
 using Approvals.Domain.NamedPolicies;
+using Approvals.Domain.PersonalData;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 
@@ -24,7 +24,7 @@ internal sealed record EarlierRequests(ApprovalRequest? FirstAttempt, ApprovalRe
         var thenAndNow = (Origin.StarterMatches ?? []).Concat(starters.AllMatches() ?? []);
         var isMatched = thenAndNow.Any(match => match.People.Count > 0 && names.Contains(match.Name));
         // Nobody can add the name of an erased person to an account.
-        if (isMatched || names.Exists(name => Parties.IsErased(name.Text)))
+        if (isMatched || names.Exists(name => PersonEraser.IsErased(name.Text)))
             return null;
         // An address comes first, because its owner may be able to sign in without being listed.
         return names.Where(name => !bots.Includes(name)).OrderByDescending(name => EmailAddress.IsValid(name.Name)).FirstOrDefault();

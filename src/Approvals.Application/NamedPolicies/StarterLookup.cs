@@ -1,6 +1,6 @@
-using Approvals.Application.Evidence;
 using Approvals.Application.People;
 using Approvals.Domain.Creation;
+using Approvals.Domain.PersonalData;
 using Approvals.Domain.Principals;
 using Approvals.Domain.Requests;
 
@@ -31,7 +31,8 @@ internal sealed class StarterLookup(PersonDirectory people, IKnownPeopleStore cr
     {
         var known = (starters.AllMatches() ?? []).Select(match => match.Name).Append(starters.Requester.Name);
         var found = starters with { Matches = starters.Inherited };
-        foreach (var name in InheritedStarters.NamesIn(earlier).Except(known).Where(name => !Parties.IsErased(name.Text)))
+        var names = InheritedStarters.NamesIn(earlier).Where(name => !PersonEraser.IsErased(name.Text));
+        foreach (var name in names.Except(known))
             found = await WithMatchAsync(found, name, cancellationToken);
         return starters with { Others = [.. found.Others.Union(earlier.OtherStarters ?? [])], Inherited = found.Matches ?? [] };
     }

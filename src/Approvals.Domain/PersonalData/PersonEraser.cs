@@ -16,6 +16,9 @@ public static class PersonEraser
     /// <summary>Outside an approval, this name stands for every erased person, so it identifies nobody.</summary>
     public static Principal Placeholder { get; } = Principal.User(Alias);
 
+    /// <summary>True for the placeholder and for every pseudonym.</summary>
+    public static bool IsErased(string name) => name.StartsWith(Placeholder.Text.TrimEnd(')'), StringComparison.Ordinal);
+
     /// <summary>True if the state names the person.</summary>
     public static bool IsNamed(Approval approval, Principal person)
     {
